@@ -2,31 +2,37 @@ package io.objectio.common.buffer;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
 
 /**
  * Direct buffers of one size, bounded in number: the bound is the process's memory for that purpose and its back pressure. A free buffer is
- * kept for the next taker; nothing is zeroed between uses.
+ * kept for the next taker, the last one first, as it may still be in the processor's caches; nothing is zeroed between uses.
  *
  * <p>Threads: any; {@link #take} waits on the caller's (virtual) thread.
  */
 public final class BufferPool {
+    /** Disks take the bytes of such buffers past the page cache. */
     private static final int ALIGNED_FROM_BYTES = 1 << 18;
 
     private final String name;
     private final int bufferBytes;
     private final int maxBuffers;
     private final Semaphore free;
-    private final ConcurrentLinkedQueue<ByteBuffer> idle = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedDeque<ByteBuffer> idle = new ConcurrentLinkedDeque<>();
+    private final IntFunction<ByteBuffer> fresh;
 
     public BufferPool(String name, int bufferBytes, int maxBuffers) {
         this.name = name;
         this.bufferBytes = bufferBytes;
         this.maxBuffers = maxBuffers;
         this.free = new Semaphore(maxBuffers, true);
+        this.fresh = bufferBytes < ALIGNED_FROM_BYTES
+                ? ByteBuffer::allocateDirect
+                : new BufferRegion((long) bufferBytes * maxBuffers)::take;
     }
 
     public int bufferBytes() { return bufferBytes; }
@@ -59,19 +65,14 @@ public final class BufferPool {
 
     private ByteBuffer taken() {
         ByteBuffer buffer = idle.poll();
-        return buffer != null ? buffer.clear() : allocate(bufferBytes);
-    }
-
-    /** Large ones begin at a page, so that a disk can take their bytes past the page cache. */
-    private static ByteBuffer allocate(int bytes) {
-        return bytes < ALIGNED_FROM_BYTES ? ByteBuffer.allocateDirect(bytes) : PageAligned.allocate(bytes);
+        return buffer != null ? buffer.clear() : fresh.apply(bufferBytes).slice(0, bufferBytes);
     }
 
     public void give(ByteBuffer buffer) {
         if (buffer.capacity() != bufferBytes) {
             throw new IllegalArgumentException("pool '" + name + "' has buffers of " + bufferBytes + " bytes, not " + buffer.capacity());
         }
-        idle.add(buffer);
+        idle.push(buffer);
         free.release();
     }
 }

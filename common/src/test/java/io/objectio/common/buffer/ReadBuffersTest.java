@@ -37,8 +37,8 @@ class ReadBuffersTest {
         }
         assertThat(small).hasSize(2 * MIB / (16 << 10));
         small.forEach(buffers::give);
-        ByteBuffer large = buffers.take(MIB).orElseThrow();
-        assertThat(buffers.take(MIB)).as("a second one of 1 MiB and its head").isEmpty();
+        ByteBuffer large = buffers.take(MIB + 1000).orElseThrow();
+        assertThat(buffers.take(MIB + 1000)).as("a second one of 1 MiB and its head").isEmpty();
         buffers.give(large);
         assertThat(buffers.inUse()).isZero();
     }

@@ -1,6 +1,6 @@
 package io.objectio.osd.disk;
 
-import io.objectio.common.buffer.PageAligned;
+import io.objectio.common.buffer.BufferRegion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,8 +13,8 @@ import java.nio.file.Path;
 final class DirectLogFile extends ChannelDiskFile {
     /** Larger groups are worth a gathering write and its sync. */
     private static final int STAGED_BYTES = 1 << 20;
-    /** The parts of a group lie anywhere in memory. Of the writers' threads, one for each disk. */
-    private static final ThreadLocal<ByteBuffer> STAGED = ThreadLocal.withInitial(() -> PageAligned.allocate(STAGED_BYTES));
+    /** The parts of a group lie anywhere in memory. For the writers of all disks of the process. */
+    private static final BufferRegion STAGED = new BufferRegion(32L * STAGED_BYTES);
 
     private final Path path;
     private final FileChannel direct;
@@ -36,17 +36,19 @@ final class DirectLogFile extends ChannelDiskFile {
             super.writeDurably(sources, offset);
             return;
         }
-        ByteBuffer staged = STAGED.get().clear();
-        for (ByteBuffer source : sources) {
-            staged.put(source);
-        }
-        staged.flip();
+        ByteBuffer staged = STAGED.take((int) length);
         try {
+            for (ByteBuffer source : sources) {
+                staged.put(source);
+            }
+            staged.flip();
             for (long at = offset; staged.hasRemaining();) {
                 at += direct.write(staged, at);
             }
         } catch (IOException e) {
             throw FileDiskIo.failure("write at " + offset + " of", path, e);
+        } finally {
+            STAGED.give(staged);
         }
     }
 

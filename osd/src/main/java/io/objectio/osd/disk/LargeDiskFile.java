@@ -1,6 +1,6 @@
 package io.objectio.osd.disk;
 
-import io.objectio.common.buffer.PageAligned;
+import io.objectio.common.buffer.BufferRegion;
 import io.objectio.common.time.Ticker;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -15,9 +15,10 @@ import java.nio.file.Path;
 final class LargeDiskFile implements DiskFile {
     /** A page, and a multiple of every block size. */
     private static final int BLOCK = 4096;
-    private static final int SCRATCH_BYTES = 64 << 10;
-    /** Of the few threads of the disks. */
-    private static final ThreadLocal<ByteBuffer> SCRATCH = ThreadLocal.withInitial(() -> PageAligned.allocate(SCRATCH_BYTES));
+    /** A cell that came over the network is one write. */
+    private static final int SCRATCH_BYTES = 256 << 10;
+    /** For the file threads of all disks of the process. */
+    private static final BufferRegion SCRATCH = new BufferRegion(128L * SCRATCH_BYTES);
 
     private final Path path;
     private final DiskFile file;
@@ -86,8 +87,15 @@ final class LargeDiskFile implements DiskFile {
             at += whole;
         }
         while (source.hasRemaining()) {
-            ByteBuffer scratch = SCRATCH.get().clear();
-            int count = Math.min(source.remaining(), scratch.capacity());
+            int count = Math.min(source.remaining(), SCRATCH_BYTES);
+            writeCopy(source, count, at);
+            at += count;
+        }
+    }
+
+    private void writeCopy(ByteBuffer source, int count, long at) throws DiskIoException {
+        ByteBuffer scratch = SCRATCH.take(count);
+        try {
             scratch.put(0, source, source.position(), count);
             source.position(source.position() + count);
             int filled = (count + BLOCK - 1) / BLOCK * BLOCK;
@@ -96,7 +104,8 @@ final class LargeDiskFile implements DiskFile {
             }
             padded |= filled > count;
             file.write(scratch.limit(filled), at);
-            at += count;
+        } finally {
+            SCRATCH.give(scratch);
         }
     }
 

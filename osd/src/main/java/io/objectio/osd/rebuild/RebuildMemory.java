@@ -1,12 +1,10 @@
 package io.objectio.osd.rebuild;
 
+import io.objectio.common.buffer.BufferRegion;
 import io.objectio.common.buffer.CountedPayload;
-import io.objectio.common.buffer.PageAligned;
 import io.objectio.common.buffer.Payload;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -18,18 +16,14 @@ import java.util.concurrent.TimeoutException;
 public final class RebuildMemory {
     private static final int UNIT = 1 << 10;
 
-    /** Buffers of one size that wait for a taker. */
-    private record Shelf(int bytes, ConcurrentLinkedQueue<ByteBuffer> idle) {
-        Shelf(int bytes) { this(bytes, new ConcurrentLinkedQueue<>()); }
-    }
-
-    private final List<Shelf> shelves = List.of(new Shelf(16 << 10), new Shelf(64 << 10), new Shelf(BlobRebuild.PIECE_BYTES));
+    private final BufferRegion region;
     private final int units;
     private final Semaphore free;
     private final Semaphore places;
 
     /** atOnce: leases at a time. */
     public RebuildMemory(int bytes, int atOnce) {
+        this.region = new BufferRegion(bytes);
         this.units = Math.max(1, bytes / UNIT);
         this.free = new Semaphore(units, true);
         this.places = new Semaphore(atOnce, true);
@@ -48,7 +42,7 @@ public final class RebuildMemory {
     }
 
     /** What a buffer for so many bytes takes. */
-    long cost(int bytes) { return shelf(bytes).bytes(); }
+    long cost(int bytes) { return BufferRegion.capacity(bytes); }
 
     /**
      * So much and no more. What is larger than all gets all.
@@ -74,11 +68,6 @@ public final class RebuildMemory {
         return new Lease(wanted);
     }
 
-    private Shelf shelf(int bytes) {
-        return shelves.stream().filter(shelf -> shelf.bytes() >= bytes).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no buffers of " + bytes + " bytes"));
-    }
-
     /** Memory of one rebuild; buffers that are still on their way when it ends find back by themselves. */
     final class Lease implements AutoCloseable {
         private final int held;
@@ -87,8 +76,7 @@ public final class RebuildMemory {
 
         /** A buffer with that limit, to be filled by the caller and then owned by whoever has the payload made of it. */
         ByteBuffer take(int bytes) {
-            ByteBuffer known = shelf(bytes).idle().poll();
-            return (known != null ? known.clear() : PageAligned.allocate(shelf(bytes).bytes())).limit(bytes);
+            return region.take(bytes).limit(bytes);
         }
 
         /** Hands a buffer of {@link #take} on. */
@@ -96,13 +84,7 @@ public final class RebuildMemory {
             return new CountedPayload(filled, () -> give(filled));
         }
 
-        void give(ByteBuffer buffer) {
-            Shelf shelf = shelf(buffer.capacity());
-            // what slipped over the bound while answers were under way is not kept
-            if ((long) shelf.idle().size() * shelf.bytes() < (long) units * UNIT / shelves.size()) {
-                shelf.idle().add(buffer);
-            }
-        }
+        void give(ByteBuffer buffer) { region.give(buffer); }
 
         @Override
         public void close() {

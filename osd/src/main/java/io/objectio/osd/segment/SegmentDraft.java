@@ -1,6 +1,6 @@
 package io.objectio.osd.segment;
 
-import io.objectio.common.buffer.PageAligned;
+import io.objectio.common.buffer.HugePages;
 import io.objectio.osd.disk.DiskFile;
 import io.objectio.osd.disk.DiskIo;
 import io.objectio.osd.disk.DiskIoException;
@@ -14,7 +14,7 @@ import java.nio.file.Path;
  */
 final class SegmentDraft {
     private static final int ZEROS_BYTES = 1 << 20;
-    private static final ByteBuffer ZEROS = PageAligned.allocate(ZEROS_BYTES).asReadOnlyBuffer();
+    private static final ByteBuffer ZEROS = HugePages.reserve(ZEROS_BYTES).asByteBuffer().asReadOnlyBuffer();
 
     private interface Work {
         void run() throws DiskIoException;

@@ -1,0 +1,89 @@
+package io.objectio.common.buffer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** No two takers ever have the same byte, and memory that came back is used again. */
+class BufferRegionTest {
+    private static final int PAGE = 4096;
+    private static final int CELL = 256 << 10;
+
+    private final BufferRegion region = new BufferRegion(4 * CELL);
+
+    private record Marked(ByteBuffer buffer, long mark) {}
+
+    private static long address(ByteBuffer buffer) { return MemorySegment.ofBuffer(buffer.duplicate().clear()).address(); }
+
+    /** How many pages another taker has written to. Holds more than the region has at times. */
+    private int pagesOverwritten(Random random) {
+        List<Marked> held = new ArrayList<>();
+        int overwritten = 0;
+        for (int step = 0; step < 3000; step++) {
+            int bytes = random.nextInt(CELL);
+            Marked fresh = new Marked(region.take(bytes), random.nextLong());
+            assertThat(fresh.buffer().remaining()).isEqualTo(BufferRegion.capacity(bytes)).isGreaterThanOrEqualTo(bytes);
+            assertThat(fresh.buffer().alignmentOffset(0, PAGE)).isZero();
+            for (int at = 0; at < fresh.buffer().capacity(); at += PAGE) {
+                fresh.buffer().putLong(at, fresh.mark());
+            }
+            held.add(fresh);
+            while (held.size() > random.nextInt(16)) {
+                Marked old = held.remove(random.nextInt(held.size()));
+                for (int at = 0; at < old.buffer().capacity(); at += PAGE) {
+                    overwritten += old.buffer().getLong(at) == old.mark() ? 0 : 1;
+                }
+                region.give(old.buffer().position(random.nextInt(old.buffer().capacity() + 1)));
+            }
+        }
+        held.forEach(one -> region.give(one.buffer()));
+        return overwritten;
+    }
+
+    @Test
+    void takersOnSeveralThreadsShareNoPageAndLeaveAllFree() throws Exception {
+        ByteBuffer first = region.take(1);
+        region.give(first);
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (Future<Integer> one : threads.invokeAll(
+                    IntStream.range(0, 4).<Callable<Integer>>mapToObj(seed -> () -> pagesOverwritten(new Random(seed))).toList())) {
+                assertThat(one.get()).isZero();
+            }
+        }
+        assertThat(address(region.take(8 * CELL))).isEqualTo(address(first));
+    }
+
+    @Test
+    void takesTheFirstGapThatIsLongEnough() {
+        ByteBuffer first = region.take(CELL);
+        ByteBuffer second = region.take(CELL);
+        region.give(first);
+        assertThat(address(region.take(CELL + 1))).isEqualTo(address(second) + CELL);
+        assertThat(address(region.take(CELL))).isEqualTo(address(first));
+    }
+
+    @Test
+    void givesOtherMemoryWhereNoGapIsLeft() {
+        MemorySegment all = MemorySegment.ofBuffer(region.take(8 * CELL));
+        region.give(region.take(CELL));
+        assertThat(all.asOverlappingSlice(MemorySegment.ofBuffer(region.take(CELL)))).isEmpty();
+    }
+
+    @Test
+    void refusesABufferThatComesBackTwice() {
+        ByteBuffer buffer = region.take(CELL);
+        region.give(buffer);
+        assertThatThrownBy(() -> region.give(buffer)).isInstanceOf(IllegalStateException.class).hasMessageContaining("twice");
+    }
+}
