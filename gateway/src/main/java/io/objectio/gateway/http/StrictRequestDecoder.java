@@ -15,8 +15,8 @@ import java.util.List;
  * folded into the next one (RFC 9112, 5.2), more than one Host, other versions than 1.0 and 1.1.
  */
 final class StrictRequestDecoder extends HttpRequestDecoder {
-    /** Bytes of one piece of a body as it is handed over; larger pieces cost fewer hand-overs. */
-    private static final int PIECE_BYTES = 64 << 10;
+    /** Bytes of one piece of a body as it is received and handed over; larger pieces cost fewer hand-overs. */
+    static final int PIECE_BYTES = 128 << 10;
 
     private boolean inHead = true;
     private boolean afterLineFeed;
