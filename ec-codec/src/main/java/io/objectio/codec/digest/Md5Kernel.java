@@ -1,6 +1,6 @@
 package io.objectio.codec.digest;
 
-import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
 import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorOperators;
 import jdk.incubator.vector.VectorSpecies;
@@ -23,6 +23,7 @@ final class Md5Kernel {
     /** Each of the 64 constants as often as there are lanes. */
     private static final int[] SINES = sines();
 
+    private final int[] message = new int[MAX_BLOCKS * WORDS];
     private final int[] words = new int[MAX_BLOCKS * STRIDE];
     /** The four words of state, each of all messages. */
     final int[] state = new int[4 * LANES];
@@ -35,11 +36,16 @@ final class Md5Kernel {
         return all;
     }
 
-    /** Lays out blocks of one message; in: little-endian. */
-    void load(int lane, ByteBuffer in, int at, int blocks) {
+    /**
+     * Lays out the next blocks of one message. In one copy first: in a process that has buffers of several kinds, their checks word by word took nearly as
+     * long as the 64 steps.
+     */
+    void load(int lane, IntBuffer in, int blocks) {
         int[] w = words;
+        int[] from = message;
+        in.get(from, 0, blocks * WORDS);
         for (int i = 0; i < blocks * WORDS; i++) {
-            w[i * LANES + lane] = in.getInt(at + Integer.BYTES * i);
+            w[i * LANES + lane] = from[i];
         }
     }
 

@@ -2,6 +2,7 @@ package io.objectio.codec.digest;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.IntBuffer;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,12 +55,12 @@ public final class Md5Lanes {
                 kernel.state[word * lanes + i] = messages.get(i).state[word];
             }
         }
+        IntBuffer[] words = inputs.stream().map(ByteBuffer::asIntBuffer).toArray(IntBuffer[]::new);
+        inputs.forEach(in -> in.position(in.position() + blocks * BLOCK_BYTES));
         for (int done = 0; done < blocks; done += Md5Kernel.MAX_BLOCKS) {
             int now = Math.min(Md5Kernel.MAX_BLOCKS, blocks - done);
-            for (int i = 0; i < inputs.size(); i++) {
-                ByteBuffer in = inputs.get(i);
-                kernel.load(i, in, in.position(), now);
-                in.position(in.position() + now * BLOCK_BYTES);
+            for (int i = 0; i < words.length; i++) {
+                kernel.load(i, words[i], now);
             }
             kernel.compress(now);
         }

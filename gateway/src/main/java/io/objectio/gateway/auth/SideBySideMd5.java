@@ -31,11 +31,12 @@ import org.slf4j.LoggerFactory;
  * from      event                                  to        bodies are digested
  * WAITING   each {@value #TRY_AFTER}th large body  TRYING    where they are read, by the JDK
  * TRYING    nearly as fast as the JDK              ON        here
- * TRYING    slower                                 WAITING   where they are read; for good (OFF) after {@value #TRIALS} trials, or without vectors
+ * TRYING    slower                                 WAITING   where they are read; for good (OFF) without vectors
  * ON        a fault                                OFF       the same; those that were under way fail
  * </pre>
  *
- * <p>It is slow until the JVM has compiled it, which it does between short trials. Threads: any; a body's bytes are added by one at a time.
+ * <p>It is slow until the JVM has compiled it, which it does between short trials. A busy process may fail many: after {@value #TRIALS} they come ever
+ * more seldom, and never end. Threads: any; a body's bytes are added by one at a time.
  */
 final class SideBySideMd5 {
     private static final Logger log = LoggerFactory.getLogger(SideBySideMd5.class);
@@ -45,7 +46,7 @@ final class SideBySideMd5 {
     static final long LEAST_BYTES = 1 << 20;
     /** A process that sees few large bodies is not to pay for trials. */
     static final int TRY_AFTER = 16;
-    private static final int TRIALS = 10;
+    static final int TRIALS = 10;
     private static final int TRIAL_BYTES = 256 << 10;
 
     private enum State {
@@ -142,17 +143,19 @@ final class SideBySideMd5 {
         if (length < LEAST_BYTES) {
             return Optional.empty();
         }
-        if (state == State.WAITING && seen.incrementAndGet() % TRY_AFTER == 0) {
+        if (state == State.WAITING && isDue(seen.incrementAndGet())) {
             state = State.TRYING;
             LowPriority.threads("md5-trial-").newThread(this::tryOut).start();
         }
         return state == State.ON ? Optional.of(new Body()) : Optional.empty();
     }
 
+    private static boolean isDue(int body) { return body <= TRIALS * TRY_AFTER ? body % TRY_AFTER == 0 : Integer.bitCount(body) == 1; }
+
     private void tryOut() {
         Optional<Md5Lanes> found = lanes.find();
         if (found.isEmpty() || !isFast(found.get())) {
-            state = found.isPresent() && seen.get() < TRIALS * TRY_AFTER ? State.WAITING : State.OFF;
+            state = found.isPresent() ? State.WAITING : State.OFF;
             return;
         }
         Thread.ofPlatform().name("md5").daemon().start(() -> run(found.get()));

@@ -94,6 +94,19 @@ class SideBySideMd5Test {
     }
 
     @Test
+    void goesOnTryingInAProcessThatWasTooBusyAtFirst() {
+        AtomicInteger trials = new AtomicInteger();
+        SideBySideMd5 busy = new SideBySideMd5(() -> {
+            trials.incrementAndGet();
+            return Md5Lanes.find();
+        }, Duration.ZERO, 0, Duration.ofMillis(1));
+        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(1)).untilAsserted(() -> {
+            assertThat(busy.open(LARGE)).isEmpty();
+            assertThat(trials).hasValueGreaterThan(SideBySideMd5.TRIALS);
+        });
+    }
+
+    @Test
     void leavesAllToTheJdkWhereThereAreNoVectors() {
         AtomicInteger asked = new AtomicInteger();
         SideBySideMd5 none = new SideBySideMd5(() -> {
