@@ -3,7 +3,6 @@ package io.objectio.gateway.auth;
 import io.objectio.codec.digest.Md5Lanes;
 import io.objectio.common.buffer.CountedPayload;
 import io.objectio.common.buffer.Payload;
-import io.objectio.common.lifecycle.LowPriority;
 import io.objectio.common.time.Ticker;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -145,7 +144,8 @@ final class SideBySideMd5 {
         }
         if (state == State.WAITING && isDue(seen.incrementAndGet())) {
             state = State.TRYING;
-            LowPriority.threads("md5-trial-").newThread(this::tryOut).start();
+            // Not of low priority: the thread that it starts would inherit that, and uploads wait for it.
+            Thread.ofPlatform().name("md5-trial").daemon().start(this::tryOut);
         }
         return state == State.ON ? Optional.of(new Body()) : Optional.empty();
     }
