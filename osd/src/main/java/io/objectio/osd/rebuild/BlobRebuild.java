@@ -45,8 +45,8 @@ import org.slf4j.LoggerFactory;
  * waits here.
  */
 final class BlobRebuild {
-    /** Of a shard, read and written at once: a cell. */
-    static final int PIECE_BYTES = 256 << 10;
+    /** Of a shard, read and written at once: as much as an OSD gives in one answer. */
+    static final int PIECE_BYTES = OsdRequest.MAX_READ_BYTES;
     private static final Logger log = LoggerFactory.getLogger(BlobRebuild.class);
 
     /** A piece that was asked for. */

@@ -8,6 +8,7 @@ import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.ShardPart;
 import io.objectio.protocol.osd.RebuildBlob;
 import io.objectio.protocol.osd.RebuildBlob.Place;
+import io.objectio.protocol.rpc.Message;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,12 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
-import io.objectio.protocol.rpc.Message;
 
 /** Small shards of many blobs, read with as few calls as hold them; all calls are under way at once. Holds their memory until closed. One thread. */
 final class SmallReads implements AutoCloseable {
     /** What an answer has room for. */
-    private static final long CALL_BYTES = 256 << 10;
+    private static final long CALL_BYTES = OsdRequest.MAX_READ_BYTES;
     /** A shard takes the blocks of the disk that it touches, with its head. */
     private static final long BLOCKS_MORE_BYTES = 8 << 10;
 

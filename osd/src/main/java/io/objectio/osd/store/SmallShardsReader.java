@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  */
 final class SmallShardsReader {
     private static final Logger log = LoggerFactory.getLogger(SmallShardsReader.class);
-    /** Fits the buffers of which there are most. */
-    private static final int MAX_BYTES = 256 << 10;
+    /** Of one answer. */
+    private static final int MAX_BYTES = 512 << 10;
 
     private record Wanted(int number, ShardId shard, IndexEntry entry) {
         int recordBytes() { return SegmentReader.headLength(entry) + (int) entry.dataLength(); }

@@ -148,7 +148,7 @@ class RebuildsTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 3})
     void goesOnWithAnotherSourceWhenOneDiesInTheMiddle(int afterPieces) throws Exception {
-        Blob blob = cluster.stored(1, LARGE, 5);
+        Blob blob = cluster.stored(1, 4 * 5 * BlobRebuild.PIECE_BYTES, 5);
         AtomicInteger reads = new AtomicInteger();
         cluster.intercept = request -> request instanceof OsdRequest.ReadCell read && read.disk().equals(cluster.nodes.get(1).disk())
                 && reads.incrementAndGet() > afterPieces

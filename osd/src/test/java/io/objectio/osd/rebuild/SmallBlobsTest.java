@@ -221,7 +221,7 @@ class SmallBlobsTest {
     @Test
     void readsAsManyAsHaveRoomAndSaysWhichNot() throws Exception {
         List<Blob> blobs = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
+        for (int i = 0; i < 10; i++) {
             blobs.add(cluster.stored(i, 256 << 10));
         }
         List<ShardId> asked = new ArrayList<>(blobs.stream().map(blob -> blob.shard(3)).toList());
@@ -229,9 +229,9 @@ class SmallBlobsTest {
 
         ShardsRead read = RebuildFixture.get(cluster.nodes.get(3).store.readSmall(asked));
 
-        assertThat(read.parts()).hasSize(7);
+        assertThat(read.parts()).hasSize(11);
         assertThat(read.parts().get(1)).as("not there").isEmpty();
-        assertThat(read.parts().stream().filter(Optional::isPresent)).hasSize(3);
+        assertThat(read.parts().stream().filter(Optional::isPresent)).hasSize(7);
         ShardsRead.Part first = read.parts().getFirst().orElseThrow();
         assertThat(read.bytes().bytes().slice(first.at(), first.length())).isEqualTo(blobs.getFirst().shards().get(3));
         assertThat(first.shardCrc()).isEqualTo(blobs.getFirst().crcs().get(3));
