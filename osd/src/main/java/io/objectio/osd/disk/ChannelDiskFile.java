@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -82,9 +83,16 @@ class ChannelDiskFile implements DiskFile {
     }
 
     @Override
-    public void reserve(long length) {
-        // The JDK has no fallocate. Space is promised by the store's own count of reservations; ext4 and xfs allocate a file that grows in
-        // one go in few extents anyway.
+    public boolean reserve(long length) throws DiskIoException {
+        // The JDK keeps its descriptor to itself, so this goes by name, which must still be this file's.
+        try {
+            return FileDiskIo.identityOf(path).equals(identity)
+                    && LinuxFiles.CALLS.filter(calls -> calls.allocate(path, length)).isPresent() && channel.size() >= length;
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException e) {
+            throw FileDiskIo.failure("reserve " + length + " bytes for", path, e);
+        }
     }
 
     @Override

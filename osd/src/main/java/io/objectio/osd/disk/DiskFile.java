@@ -26,8 +26,11 @@ public interface DiskFile extends AutoCloseable {
 
     void truncate(long length) throws DiskIoException;
 
-    /** Asks the file system to set blocks aside for the first length bytes; where it cannot, nothing happens. The length does not change. */
-    void reserve(long length) throws DiskIoException;
+    /**
+     * Makes the file at least so long, with blocks of its own that read as zeros and were not written (fallocate); durable with the next sync. False where
+     * the file system cannot or will not: it may have grown by a part then, and writing says what is the matter.
+     */
+    boolean reserve(long length) throws DiskIoException;
 
     long length() throws DiskIoException;
 

@@ -235,7 +235,7 @@ public final class FileDiskIo implements DiskIo {
         }
     }
 
-    private static FileIdentity identityOf(Path path) throws IOException {
+    static FileIdentity identityOf(Path path) throws IOException {
         Map<String, Object> attributes = Files.readAttributes(path, "unix:dev,ino");
         if (attributes.get("dev") instanceof Long device && attributes.get("ino") instanceof Long inode) {
             return new FileIdentity(device, inode);

@@ -126,7 +126,7 @@ abstract class ForwardingDiskIo implements DiskIo {
         public void truncate(long length) throws DiskIoException { stepped(Call.TRUNCATE, path, () -> file.truncate(length)); }
 
         @Override
-        public void reserve(long length) throws DiskIoException { stepped(Call.RESERVE, path, () -> file.reserve(length)); }
+        public boolean reserve(long length) throws DiskIoException { return passed(Call.RESERVE, path, () -> file.reserve(length)); }
 
         @Override
         public long length() throws DiskIoException { return passed(Call.LENGTH, path, file::length); }

@@ -26,7 +26,7 @@ final class LargeDiskFile implements DiskFile {
     private final DirectChoice choice;
     private final Ticker ticker;
     private long end;
-    private long synced;
+    private long unsynced;
     private boolean padded;
     private long nanos;
 
@@ -54,6 +54,9 @@ final class LargeDiskFile implements DiskFile {
     @Override
     public void write(ByteBuffer[] sources, long offset) throws DiskIoException {
         long began = ticker.nanos();
+        for (ByteBuffer source : sources) {
+            unsynced += source.remaining();
+        }
         if (direct) {
             long at = offset;
             for (ByteBuffer source : sources) {
@@ -63,12 +66,7 @@ final class LargeDiskFile implements DiskFile {
             }
             end = Math.max(end, at);
         } else {
-            long length = 0;
-            for (ByteBuffer source : sources) {
-                length += source.remaining();
-            }
             file.write(sources, offset);
-            end = Math.max(end, offset + length);
         }
         nanos += ticker.nanos() - began;
     }
@@ -116,8 +114,8 @@ final class LargeDiskFile implements DiskFile {
             file.truncate(end);
         }
         file.sync();
-        choice.wrote(direct, end - synced, nanos + ticker.nanos() - began);
-        synced = end;
+        choice.wrote(direct, unsynced, nanos + ticker.nanos() - began);
+        unsynced = 0;
         nanos = 0;
     }
 
@@ -125,7 +123,7 @@ final class LargeDiskFile implements DiskFile {
     public void truncate(long length) throws DiskIoException { file.truncate(length); }
 
     @Override
-    public void reserve(long length) throws DiskIoException { file.reserve(length); }
+    public boolean reserve(long length) throws DiskIoException { return file.reserve(length); }
 
     @Override
     public long length() throws DiskIoException { return file.length(); }

@@ -94,7 +94,7 @@ final class OnceReadFile implements DiskFile {
     public void truncate(long length) { throw onlyRead(); }
 
     @Override
-    public void reserve(long length) { throw onlyRead(); }
+    public boolean reserve(long length) { throw onlyRead(); }
 
     @Override
     public boolean tryLock() { throw onlyRead(); }

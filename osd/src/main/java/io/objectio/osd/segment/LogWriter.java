@@ -259,7 +259,7 @@ public final class LogWriter implements AutoCloseable {
         syncedBytes.addAndGet(length);
         currentBytes = offset;
         currentFileBytes = segment.fileBytes();
-        maker.inUse(offset, segment.fileBytes());
+        maker.inUse(offset, segment.fileBytes(), length);
         nextGroup++;
         // An empty group needs no mark after it.
         markDue = !group.isEmpty();

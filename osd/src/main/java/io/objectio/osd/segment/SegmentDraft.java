@@ -35,12 +35,10 @@ final class SegmentDraft {
         this.file = file;
     }
 
-    /** Takes the space of the whole segment at once. */
     static SegmentDraft begin(DiskIo io, DiskLayout layout, SegmentHeader header, long bytes) throws DiskIoException {
         DiskFile file = io.open(layout.segmentInTheMaking(header.segment()), DiskIo.Mode.CREATE_LARGE);
         SegmentDraft draft = new SegmentDraft(io, layout, header, bytes, file);
         draft.orClose(draft.inTheMaking(), () -> {
-            file.reserve(bytes);
             file.write(header.encode(), 0);
             draft.written = SegmentHeader.GROUPS_AT;
         });
@@ -49,7 +47,7 @@ final class SegmentDraft {
 
     private Path inTheMaking() { return layout.segmentInTheMaking(header.segment()); }
 
-    /** Bytes written and synced so far. */
+    /** Bytes that it has so far, written or reserved. */
     long written() { return written; }
 
     /** Writes further zeros up to that place, and syncs: the device has nothing left to do for them afterwards. */
@@ -62,6 +60,13 @@ final class SegmentDraft {
             }
             file.sync();
         });
+    }
+
+    /** As {@link #fill}, but where the file system can set blocks aside that read as zeros, none are written. */
+    void reserve(long upTo) throws DiskIoException {
+        long length = Math.min(upTo, bytes);
+        orClose(inTheMaking(), () -> written = file.reserve(length) ? length : written);
+        fill(length);
     }
 
     /** Gives the segment its name, durably, and opens it as groups are to be written. All of it has to be filled. */

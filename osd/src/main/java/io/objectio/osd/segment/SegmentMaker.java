@@ -5,10 +5,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Keeps the next segment ready, so that the writer does not wait for zeros to be written. They are written as the segment in use fills, ahead of it:
  * all at once they held up the syncs of every disk of the device, for seconds where all disks come to the end of a segment at the same time.
+ * While groups are large, as in a rebuild, space is only reserved: zeros would double what the disk writes, to spare few syncs their metadata.
  * Sizes double from one segment to the next up to the bound. Used by the writer's thread; the making runs on the background thread.
  */
 final class SegmentMaker {
@@ -16,6 +18,11 @@ final class SegmentMaker {
     private static final int LEAD = 2;
     /** Written and synced at a time: some milliseconds. */
     private static final long STEP_BYTES = 4 << 20;
+
+    /** Groups of half this size already went faster into unwritten blocks than into written ones, zeros included; at 4 KiB zeros win. */
+    private static final int LARGE_GROUP_BYTES = 128 << 10;
+    /** About so many of the last groups make the usual one. */
+    private static final int GROUPS_REMEMBERED = 16;
 
     private final SegmentSet segments;
     private final Executor background;
@@ -25,6 +32,7 @@ final class SegmentMaker {
     private long nextSequence;
     private long nextBytes;
     private Making next;
+    private final AtomicInteger usualGroupBytes = new AtomicInteger();
 
     SegmentMaker(SegmentSet segments, Executor background, LogConfig config, long firstSequence) {
         this.segments = segments;
@@ -43,8 +51,9 @@ final class SegmentMaker {
     /** Higher than every segment of an earlier start. */
     long firstSequence() { return firstSequence; }
 
-    /** The segment in use is written up to there. */
-    void inUse(long offset, long fileBytes) {
+    /** The segment in use is written up to there, last by a group of groupBytes. */
+    void inUse(long offset, long fileBytes, int groupBytes) {
+        usualGroupBytes.addAndGet((groupBytes - usualGroupBytes.get()) / GROUPS_REMEMBERED);
         next.want((long) ((double) offset / fileBytes * LEAD * next.bytes));
     }
 
@@ -171,7 +180,11 @@ final class SegmentMaker {
                     if (draft.isEmpty()) {
                         draft = Optional.of(segments.begin(sequence, bytes));
                     }
-                    draft.get().fill(upTo.get());
+                    if (usualGroupBytes.get() >= LARGE_GROUP_BYTES) {
+                        draft.get().reserve(upTo.get());
+                    } else {
+                        draft.get().fill(upTo.get());
+                    }
                     upTo = nextStep();
                 }
             } catch (DiskIoException | RuntimeException e) {

@@ -157,7 +157,8 @@ final class LargeShardWrite implements ShardWrite {
                 store.directories().make(shard());
                 DiskFile opened = store.io().open(path, DiskIo.Mode.CREATE_LARGE);
                 file = Optional.of(opened);
-                opened.reserve(head.length());
+                // in one run of blocks, though other files grow beside it
+                boolean _ = opened.reserve(head.length());
             }
             file.get().write(cell.bytes(), offset);
             return new WriteResult.Taken(shard(), offset + cell.length());

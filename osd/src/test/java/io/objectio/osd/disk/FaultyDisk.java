@@ -40,6 +40,7 @@ public final class FaultyDisk implements DiskIo {
     private int generation;
     private long reads;
     private boolean skipFileSyncs;
+    private boolean reserves = true;
     private final PlannedFaults faults = new PlannedFaults();
     private final Set<Handle> handles = new HashSet<>();
     private final HangingCalls hanging = new HangingCalls();
@@ -74,6 +75,9 @@ public final class FaultyDisk implements DiskIo {
 
     /** Planted bug: file syncs do nothing and say that they did. */
     public synchronized void skipFileSyncs() { skipFileSyncs = true; }
+
+    /** As a file system without fallocate. */
+    public synchronized void reserveNothing() { reserves = false; }
 
     /** The path leads nowhere from now on, as after an unmount; what is open stays open. */
     public synchronized void hide(Path path) {
@@ -384,7 +388,15 @@ public final class FaultyDisk implements DiskIo {
         }
 
         @Override
-        public void reserve(long length) {}
+        public boolean reserve(long length) throws DiskIoException {
+            synchronized (FaultyDisk.this) {
+                alive("reserve");
+                if (reserves && length > file.content().length) {
+                    file.change(new Change(length - 1, new byte[1], 0));
+                }
+                return reserves;
+            }
+        }
 
         @Override
         public long length() throws DiskIoException {

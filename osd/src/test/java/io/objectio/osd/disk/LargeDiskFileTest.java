@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class LargeDiskFileTest {
@@ -28,6 +30,9 @@ class LargeDiskFileTest {
     /** Cells of whole blocks and a last one that is none, in memory that lies on pages or beside them. */
     private void writes(Path path, byte[] bytes, int cell, int shift) throws Exception {
         try (DiskFile file = io.open(path, DiskIo.Mode.CREATE_LARGE)) {
+            if (shift != 1) {
+                assertThat(file.reserve(bytes.length)).isEqualTo(file.length() == bytes.length);
+            }
             for (int at = 0; at < bytes.length; at += cell) {
                 ByteBuffer source = memory(bytes, at, Math.min(cell, bytes.length - at), shift);
                 file.write(source, at);
@@ -48,6 +53,23 @@ class LargeDiskFileTest {
                 writes(folder.resolve("file" + number++), random.bytes(length), 262_144, shift);
                 writes(folder.resolve("file" + number++), random.bytes(length), 65_536, shift);
             }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void reservesZerosBehindWhatIsWrittenAndNotOnceItsNameIsAnothers() throws Exception {
+        Path path = folder.resolve("file");
+        byte[] bytes = random.bytes(4096);
+        try (DiskFile file = io.open(path, DiskIo.Mode.CREATE_LARGE)) {
+            file.write(memory(bytes, 0, bytes.length, 0), 0);
+            assertThat(file.reserve(100_000)).isTrue();
+            assertThat(Files.readAllBytes(path)).isEqualTo(Arrays.copyOf(bytes, 100_000));
+            Files.move(path, folder.resolve("moved"));
+            assertThat(file.reserve(200_000)).isFalse();
+            Files.createFile(path);
+            assertThat(file.reserve(200_000)).isFalse();
+            assertThat(path).isEmptyFile();
         }
     }
 

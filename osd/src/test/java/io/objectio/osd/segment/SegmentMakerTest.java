@@ -33,7 +33,11 @@ class SegmentMakerTest {
     private final Deque<Runnable> background = new ArrayDeque<>();
 
     @BeforeEach
-    void makeDirectory() throws DiskIoException { disk.createDirectories(layout.log()); }
+    void makeDirectory() throws DiskIoException {
+        disk.createDirectories(layout.log());
+        disk.syncDirectory(Path.of("/d"));
+        disk.syncDirectory(Path.of("/"));
+    }
 
     @AfterEach
     void nothingIsLeftOpen() throws DiskIoException {
@@ -69,13 +73,13 @@ class SegmentMakerTest {
         SegmentMaker maker = maker();
         Segment first = maker.take(GROUP_BYTES);
         assertThat(background).as("nothing to do before the first group").isEmpty();
-        maker.inUse(MIN_BYTES / 4, MIN_BYTES);
+        maker.inUse(MIN_BYTES / 4, MIN_BYTES, GROUP_BYTES);
         work();
         assertThat(written(2)).isEqualTo(MIN_BYTES);
-        maker.inUse(MIN_BYTES / 4 + GROUP_BYTES, MIN_BYTES);
-        maker.inUse(MIN_BYTES / 4 + 2 * GROUP_BYTES, MIN_BYTES);
+        maker.inUse(MIN_BYTES / 4 + GROUP_BYTES, MIN_BYTES, GROUP_BYTES);
+        maker.inUse(MIN_BYTES / 4 + 2 * GROUP_BYTES, MIN_BYTES, GROUP_BYTES);
         assertThat(background).as("steps, not groups").hasSize(1);
-        maker.inUse(MIN_BYTES / 2, MIN_BYTES);
+        maker.inUse(MIN_BYTES / 2, MIN_BYTES, GROUP_BYTES);
         work();
         assertThat(segments.known()).containsEntry(2L, 2 * MIN_BYTES);
         first.letGo();
@@ -93,12 +97,44 @@ class SegmentMakerTest {
         maker.finish();
     }
 
+    /** The second segment is made after such groups, on a disk that fails any write to it but its header's. */
+    private boolean writesZerosAfter(int... groupBytes) throws DiskIoException {
+        SegmentMaker maker = new SegmentMaker(segments, Runnable::run, CONFIG, 1);
+        maker.take(GROUP_BYTES).letGo();
+        disk.failOn(FaultyDisk.Call.WRITE, layout.segmentInTheMaking(2)::equals, 1, DiskIoException.Kind.FAILED, true);
+        for (int bytes : groupBytes) {
+            for (int i = 0; i < 100; i++) {
+                maker.inUse(0, MIN_BYTES, bytes);
+            }
+        }
+        maker.inUse(MIN_BYTES, MIN_BYTES, GROUP_BYTES);
+        maker.finish();
+        return !segments.known().containsKey(2L);
+    }
+
+    @Test
+    void largeGroupsGetASegmentWithoutWrittenZerosWhoseLengthOutlivesThePower() throws DiskIoException {
+        assertThat(writesZerosAfter(1 << 20)).isFalse();
+        segments.close();
+        disk.powerOn(FaultyDisk.Loss.LOST, 1);
+        assertThat(disk.content(layout.segment(2)).length).isEqualTo(2 * MIN_BYTES);
+    }
+
+    @Test
+    void zerosAreWrittenAgainOnceGroupsAreSmall() throws DiskIoException { assertThat(writesZerosAfter(1 << 20, GROUP_BYTES)).isTrue(); }
+
+    @Test
+    void zerosAreWrittenWhereNothingCanBeReserved() throws DiskIoException {
+        disk.reserveNothing();
+        assertThat(writesZerosAfter(1 << 20)).isTrue();
+    }
+
     /** The log took that for a broken disk. */
     @Test
     void whoNeedsASegmentRightAfterAHalfMadeOneWasGivenUpGetsOne() throws DiskIoException {
         SegmentMaker maker = new SegmentMaker(segments, Runnable::run, CONFIG, 1);
         maker.take(GROUP_BYTES).letGo();
-        maker.inUse(GROUP_BYTES, MIN_BYTES);
+        maker.inUse(GROUP_BYTES, MIN_BYTES, GROUP_BYTES);
         assertThat(maker.startSmall()).isFalse();
         Segment next = maker.take(GROUP_BYTES);
         assertThat(next.fileBytes()).isEqualTo(MIN_BYTES);
@@ -110,7 +146,7 @@ class SegmentMakerTest {
     void aHalfMadeSegmentIsRemovedWhenTheLogEndsOrBeginsAnewWithASmallOne() throws DiskIoException {
         SegmentMaker maker = new SegmentMaker(segments, Runnable::run, CONFIG, 1);
         Segment first = maker.take(GROUP_BYTES);
-        maker.inUse(GROUP_BYTES, MIN_BYTES);
+        maker.inUse(GROUP_BYTES, MIN_BYTES, GROUP_BYTES);
         assertThat(written(2)).isPositive();
         assertThat(maker.startSmall()).as("a small one is made first").isFalse();
         assertThat(maker.startSmall()).isTrue();
@@ -118,7 +154,7 @@ class SegmentMakerTest {
         assertThat(segments.known()).containsEntry(3L, MIN_BYTES).doesNotContainKey(2L);
         first.letGo();
         maker.take(GROUP_BYTES).letGo();
-        maker.inUse(GROUP_BYTES, MIN_BYTES);
+        maker.inUse(GROUP_BYTES, MIN_BYTES, GROUP_BYTES);
         maker.finish();
         assertThat(written(4)).isZero();
     }

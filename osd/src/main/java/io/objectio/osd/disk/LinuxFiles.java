@@ -1,0 +1,81 @@
+package io.objectio.osd.disk;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Calls of the C library that Java has no word for, as x86-64 and AArch64 have them. They are shortcuts: a negative result says only that the usual way has
+ * to be taken, which tells what is the matter. Threads: any.
+ */
+final class LinuxFiles {
+    static final int O_RDONLY = 0;
+    private static final int O_WRONLY = 1;
+    private static final int O_CLOEXEC = 0x80000;
+    private static final int RWF_NOWAIT = 8;
+    private static final ValueLayout INT = ValueLayout.JAVA_INT;
+    private static final ValueLayout LONG = ValueLayout.JAVA_LONG;
+    /** Empty on other systems. */
+    static final Optional<LinuxFiles> CALLS = System.getProperty("os.name", "").equals("Linux")
+            ? Linker.nativeLinker().defaultLookup().find("preadv2").map(_ -> new LinuxFiles())
+            : Optional.empty();
+
+    private final MethodHandle open = function("open", INT, ValueLayout.ADDRESS, INT);
+    private final MethodHandle preadv2 = function("preadv2", LONG, INT, ValueLayout.ADDRESS, INT, LONG, INT);
+    private final MethodHandle fallocate = function("fallocate", INT, INT, INT, LONG, LONG);
+    private final MethodHandle close = function("close", INT, INT);
+
+    private LinuxFiles() {}
+
+    private static MethodHandle function(String name, ValueLayout result, ValueLayout... arguments) {
+        Linker linker = Linker.nativeLinker();
+        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, arguments));
+    }
+
+    /** A descriptor for the caller to close. */
+    int open(Path path, int access) {
+        try (Arena arena = Arena.ofConfined()) {
+            return (int) open.invokeExact(arena.allocateFrom(path.toString()), access | O_CLOEXEC);
+        } catch (Throwable e) {
+            throw new IllegalStateException("open(2) cannot be called", e);
+        }
+    }
+
+    /** How many bytes the page cache had for target, which the caller keeps reachable. */
+    long readWithoutWaiting(int descriptor, MemorySegment target, long offset) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment vector = arena.allocateFrom(ValueLayout.JAVA_LONG, target.address(), target.byteSize());
+            return (long) preadv2.invokeExact(descriptor, vector, 1, offset, RWF_NOWAIT);
+        } catch (Throwable e) {
+            throw new IllegalStateException("preadv2(2) cannot be called", e);
+        }
+    }
+
+    /** Whether the file has blocks for its first length bytes now. Not for a file that is locked: closing any descriptor ends the process's locks. */
+    boolean allocate(Path path, long length) {
+        int descriptor = open(path, O_WRONLY);
+        if (descriptor < 0) {
+            return false;
+        }
+        try {
+            return (int) fallocate.invokeExact(descriptor, 0, 0L, length) == 0;
+        } catch (Throwable e) {
+            throw new IllegalStateException("fallocate(2) cannot be called", e);
+        } finally {
+            close(descriptor);
+        }
+    }
+
+    void close(int descriptor) {
+        try {
+            int _ = (int) close.invokeExact(descriptor);
+        } catch (Throwable e) {
+            throw new IllegalStateException("close(2) cannot be called", e);
+        }
+    }
+}
