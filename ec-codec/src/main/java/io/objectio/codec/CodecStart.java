@@ -14,8 +14,12 @@ import java.util.function.LongSupplier;
 
 /** The codecs of a process, made beside the rest of its start; the choice of the fastest is left for later. Any thread. */
 public final class CodecStart {
-    /** First when the requests of whoever waited for the start are through; then, if the machine was too busy to tell, when it may be calm. */
-    private static final List<Duration> SETTLE_AFTER = List.of(Duration.ofSeconds(1), Duration.ofMinutes(1));
+    /**
+     * First when the requests of whoever waited for the start are through; then, while the machine is too busy to tell, ever more seldom: a store under load
+     * from its first second has a busy compiler for minutes.
+     */
+    private static final List<Duration> SETTLE_AFTER = List.of(Duration.ofSeconds(1), Duration.ofSeconds(20), Duration.ofMinutes(1),
+            Duration.ofMinutes(5), Duration.ofMinutes(30));
 
     private final CompletableFuture<ErasureCodecs> making;
 
