@@ -168,22 +168,35 @@ public final class BenchAll {
     private void put64m() throws Exception {
         double md5 = Limits.md5();
         try (Store store = Store.standalone(data())) {
-            Requests.Run run = run(store, plan(store, Operation.put, LARGE, 4, 1));
+            Requests.Run run = largePuts(store);
             figures.add(Figure.ratio("PUT 64 MiB, 4 streams, unsigned payload, to MD5 of one core", run.figures().bytesPerSecond() / 1e6,
                     md5 / 1e6, "%,.0f MB/s", 0.6, 1.0));
             figures.add(Figure.atMost("CPU s per GiB, PUT of 64 MiB", run.cpuPerGiB(), "s", 3.2, 2.7));
         }
     }
 
+    /** Their warm-up ends early when it has filled half of what was free: a full disk would be measured otherwise. */
+    private Requests.Run largePuts(Store store) throws Exception {
+        long leave = Files.getFileStore(folder).getUsableSpace() / 2;
+        double until = Store.now() + Requests.WARM_UP.toSeconds();
+        while (Store.now() < until && Files.getFileStore(folder).getUsableSpace() > leave) {
+            Requests.Run _ = run(store, plan(store, Operation.put, LARGE, 4, 1).forOnly(Duration.ZERO, Requests.MEASURED),
+                    () -> {}, () -> {});
+        }
+        return run(store, plan(store, Operation.put, LARGE, 4, 1).forOnly(SETTLE, Requests.MEASURED));
+    }
+
     private void get64m() throws Exception {
-        Requests.Run limit = inMemory(LARGE, 4, 8);
-        try (Store store = Store.standalone(data())) {
-            Requests.Run run = run(store, plan(store, Operation.get, LARGE, 4, 16));
-            figures.add(
-                    Figure.ratio("GET 64 MiB from the page cache, 4 streams, to an in-memory Netty GET",
-                            run.figures().bytesPerSecond() / 1e6,
-                            limit.figures().bytesPerSecond() / 1e6, "%,.0f MB/s", 0.6, 0.8));
-            figures.add(Figure.atMost("CPU s per GiB, GET of 64 MiB", run.cpuPerGiB(), "s", 0.7, 0.5));
+        try (Store server = Store.memoryServer(); Store store = Store.standalone(data())) {
+            BenchPlan limit = plan(server, Operation.get, LARGE, 4, 8);
+            BenchPlan plan = plan(store, Operation.get, LARGE, 4, 16);
+            Requests.Run _ = run(server, limit, () -> {}, () -> {});
+            Requests.Run _ = run(store, plan);
+            Pair pair = inTurn(() -> run(store, plan.again().forOnly(SETTLE, TURN), () -> {}, () -> {}),
+                    () -> run(server, limit.again().forOnly(SETTLE, TURN), () -> {}, () -> {}));
+            figures.add(Figure.ratio("GET 64 MiB from the page cache, 4 streams, to an in-memory Netty GET",
+                    pair.one().figures().bytesPerSecond() / 1e6, pair.limit().figures().bytesPerSecond() / 1e6, "%,.0f MB/s", 0.6, 0.8));
+            figures.add(Figure.atMost("CPU s per GiB, GET of 64 MiB", pair.one().cpuPerGiB(), "s", 0.7, 0.5));
         }
     }
 
@@ -249,7 +262,7 @@ public final class BenchAll {
             BenchPlan more = plan(store, Operation.get, SMALL, 64, most);
             Requests.Run _ = run(few, fewer, () -> unchecked(few::restart), () -> {});
             Requests.Run _ = run(store, more, () -> unchecked(store::restart), () -> {});
-            figures.add(inTurn("GET" + rates, () -> run(store, more.again().forOnly(SETTLE, TURN)),
+            figures.add(sameRate("GET" + rates, () -> run(store, more.again().forOnly(SETTLE, TURN)),
                     () -> run(few, fewer.again().forOnly(SETTLE, TURN))));
             for (Store one : List.of(few, store)) {
                 BenchPlan same = plan(one, Operation.put, SMALL, 64, 1);
@@ -258,7 +271,7 @@ public final class BenchAll {
                     Requests.Run _ = run(one, same.again().forOnly(Duration.ZERO, TURN));
                 }
             }
-            figures.add(inTurn("PUT" + rates, () -> run(store, plan(store, Operation.put, SMALL, 64, 1).forOnly(SETTLE, TURN)),
+            figures.add(sameRate("PUT" + rates, () -> run(store, plan(store, Operation.put, SMALL, 64, 1).forOnly(SETTLE, TURN)),
                     () -> run(few, plan(few, Operation.put, SMALL, 64, 1).forOnly(SETTLE, TURN))));
             sayWhatObjectsTake(store);
         }
@@ -289,20 +302,25 @@ public final class BenchAll {
         Requests.Run run() throws Exception;
     }
 
-    /** Two rates next to each other. */
-    private record Pair(double one, double limit) {
-        double ratio() { return one / limit; }
+    /** Two runs next to each other. */
+    private record Pair(Requests.Run one, Requests.Run limit) {
+        double ratio() { return one.figures().requestsPerSecond() / limit.figures().requestsPerSecond(); }
     }
 
     /** The pair of turns whose ratio is in the middle; the first ones are not counted, as the compiler has let go of what was not used for minutes. */
-    private static Figure inTurn(String what, Measured one, Measured limit) throws Exception {
+    private static Pair inTurn(Measured one, Measured limit) throws Exception {
         List<Pair> pairs = new ArrayList<>();
         for (int i = 0; i < UNCOUNTED_TURNS + COUNTED_TURNS; i++) {
-            double under = limit.run().figures().requestsPerSecond();
-            pairs.add(new Pair(one.run().figures().requestsPerSecond(), under));
+            Requests.Run under = limit.run();
+            pairs.add(new Pair(one.run(), under));
         }
-        Pair middle = pairs.stream().skip(UNCOUNTED_TURNS).sorted(Comparator.comparingDouble(Pair::ratio)).toList().get(COUNTED_TURNS / 2);
-        return Figure.ratio(what, middle.one(), middle.limit(), "%,.0f/s", 0.8, 1);
+        return pairs.stream().skip(UNCOUNTED_TURNS).sorted(Comparator.comparingDouble(Pair::ratio)).toList().get(COUNTED_TURNS / 2);
+    }
+
+    private static Figure sameRate(String what, Measured one, Measured limit) throws Exception {
+        Pair middle = inTurn(one, limit);
+        return Figure.ratio(what, middle.one().figures().requestsPerSecond(), middle.limit().figures().requestsPerSecond(), "%,.0f/s", 0.8,
+                1);
     }
 
     private void list() throws Exception {
@@ -315,7 +333,8 @@ public final class BenchAll {
 
     private void memory() throws Exception {
         try (Store store = Store.standalone(data())) {
-            run(store, plan(store, Operation.put, LARGE, 64, 1));
+            // Some rounds of them, and no more than the disk holds.
+            run(store, plan(store, Operation.put, LARGE, 64, 1).forOnly(Duration.ZERO, Duration.ofSeconds(45)));
             figures.add(Figure.atMost("resident memory at its highest under 64 PUTs of 64 MiB at once", store.memoryMiB("VmHWM"), "MiB",
                     1024, 600));
         }

@@ -3,7 +3,7 @@ package io.objectio.it.bench;
 import io.objectio.codec.CodecException;
 import io.objectio.codec.ErasureCodec;
 import io.objectio.codec.ErasureCodecs;
-import io.objectio.common.buffer.PageAligned;
+import io.objectio.common.buffer.HugePages;
 import io.objectio.common.files.Trees;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.FileDiskIo;
@@ -77,13 +77,13 @@ final class Limits {
 
     /**
      * A new file of 2 GiB, written and read from one end to the other. Past the page cache: with it, the first run measures how fast a virtual machine
-     * gets memory.
+     * gets memory. Out of huge pages, as the store's own.
      */
     record Sequential(double write, double read) {
         static Sequential measure(Path folder) throws IOException {
             Path file = folder.resolve("sequential");
             OpenOption direct = FileDiskIo.direct().orElseThrow();
-            ByteBuffer piece = PageAligned.allocate(PIECE);
+            ByteBuffer piece = HugePages.reserve(PIECE).asByteBuffer();
             double begin = Store.now();
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, direct)) {
                 for (int i = 0; i < PIECES; i++) {

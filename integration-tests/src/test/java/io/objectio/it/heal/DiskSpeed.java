@@ -1,6 +1,6 @@
 package io.objectio.it.heal;
 
-import io.objectio.common.buffer.PageAligned;
+import io.objectio.common.buffer.HugePages;
 import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.Deterministic;
 import io.objectio.osd.disk.FileDiskIo;
@@ -22,7 +22,8 @@ final class DiskSpeed {
     private static final int SOURCES = 4;
 
     private final Path folder;
-    private final ByteBuffer piece = PageAligned.allocate(PIECE);
+    /** As the store's own memory: with scattered pages the limit would be lower than what the device does. */
+    private final ByteBuffer piece = HugePages.reserve(PIECE).asByteBuffer();
     private int next;
 
     /** Makes the files that are read: as old then as what is compared with them. */

@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 class HealDrillIT {
     private static final int SMALL_BYTES = 64 << 10;
     private static final int LARGE_BYTES = 8 << 20;
-    private static final int WRITERS = 16;
+    private static final int WRITERS = Integer.getInteger("objectio.drill.writers", 16);
     private static final long QUIET_SECONDS = 20;
     private static final long GIVE_UP_SECONDS = 3600;
     private static final String BUCKET = "drill";
@@ -143,8 +143,8 @@ class HealDrillIT {
                     .formatted(half.shards() / (half.seconds() - first), half.seconds() - first));
             say("objects made whole a second", "%,.0f (promised: 2,000)".formatted(now.completed() / (last.seconds() - first)));
             double rate = last.written() / (last.seconds() - first);
-            say("rebuilt", "%.1f MiB/s over all, %.2f of what the machine reads and writes in sequence (promised: 0.5)"
-                    .formatted(rate / (1 << 20), rate / machine));
+            say("rebuilt", "%.1f MiB/s over all, %.2f of the %.0f that the machine reads and writes in sequence (promised: 0.5)"
+                    .formatted(rate / (1 << 20), rate / machine, machine / (1 << 20)));
             double best = samples.best(5);
             say("rebuilt in its best five seconds",
                     "%.1f MiB/s, %.2f of the machine: what large shards make of it".formatted(best / (1 << 20),
