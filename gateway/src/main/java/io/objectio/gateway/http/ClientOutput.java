@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -83,43 +84,38 @@ final class ClientOutput {
     /** Bytes written so far. */
     long written() { return written; }
 
-    /** See {@link S3Response#write}. */
-    void write(Payload bytes) throws IOException, InterruptedException {
-        boolean handedOver = false;
-        try {
-            while (!awaitRoom(timeout)) {
-                // it is slow, but not so slow that it is cut off
-            }
-            ByteBuffer left = bytes.bytes();
-            written += left.remaining();
-            Optional<OwnDescriptor> socket = own.join();
-            if (socket.isPresent()) {
-                writeDirectly(socket.get(), left);
-            }
+    /** See {@link S3Response#writeSome}. */
+    void writeSome(Queue<Payload> pieces) throws IOException, InterruptedException {
+        while (!awaitRoom(timeout)) {
+            // it is slow, but not so slow that it is cut off
+        }
+        Optional<OwnDescriptor> socket = own.join();
+        long sent = socket.isPresent() ? writeDirectly(socket.get(), pieces) : 0;
+        do {
+            Payload piece = pieces.remove();
+            ByteBuffer left = piece.bytes().position((int) Math.min(sent, piece.length()));
+            sent -= piece.length();
+            written += piece.length();
             if (socket.isPresent() && left.remaining() <= StalledClients.LITTLE_BYTES) {
                 // nobody is cut off for so little, so it must not hold the memory of the whole that it is left of
                 add(Unpooled.copiedBuffer(left), Payload.empty());
+                piece.release();
             } else {
-                handedOver = true;
-                add(Unpooled.wrappedBuffer(left), bytes);
+                add(Unpooled.wrappedBuffer(left), piece);
             }
-            if (unsentBytes > (socket.isPresent() ? 0 : PIECE_BYTES)) {
-                handOver();
-            }
-        } finally {
-            if (!handedOver) {
-                bytes.release();
-            }
+        } while (sent > 0);
+        if (unsentBytes > (socket.isPresent() ? 0 : PIECE_BYTES)) {
+            handOver();
         }
     }
 
-    /** Gives the socket what it has room for. */
-    private void writeDirectly(OwnDescriptor socket, ByteBuffer bytes) throws ClientGoneException {
+    /** Gives the socket what it has room for, in one call: one for each cell woke the client for each. Returns how many bytes that were. */
+    private long writeDirectly(OwnDescriptor socket, Queue<Payload> pieces) throws ClientGoneException {
         if (lost || !channel.isActive()) {
             throw gone();
         }
         try {
-            socket.write(bytes);
+            return socket.write(pieces.stream().map(Payload::bytes).toArray(ByteBuffer[]::new));
         } catch (IOException e) {
             throw gone();
         }

@@ -13,6 +13,7 @@ import io.objectio.common.buffer.Payload;
 import io.objectio.common.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Queue;
 
 /** Writes one answer to the channel. The request's thread calls; the event loop only signals that the channel takes more or is gone. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write shows as an inactive channel
@@ -82,16 +83,18 @@ final class OutboundResponse implements S3Response {
     }
 
     @Override
-    public void write(Payload bytes) throws IOException, InterruptedException {
-        int length = bytes.length();
+    public void writeSome(Queue<Payload> pieces) throws IOException, InterruptedException {
+        long length = 0;
+        for (Payload piece : pieces) {
+            length += piece.length();
+        }
         if (!begun || ended || (!head && output.written() + length > announced)) {
-            bytes.release();
             throw new IllegalStateException(length + " bytes more for an answer of " + announced + " that has " + output.written());
         }
-        if (head || length == 0) {
-            bytes.release();
+        if (head || pieces.element().length() == 0) {
+            pieces.remove().release();
         } else {
-            output.write(bytes);
+            output.writeSome(pieces);
         }
     }
 

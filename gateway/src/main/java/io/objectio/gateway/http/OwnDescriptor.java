@@ -47,15 +47,13 @@ final class OwnDescriptor implements AutoCloseable {
         }
     }
 
-    /** Gives the socket as much as it takes now, and nothing from the heap; position moves by that. */
-    void write(ByteBuffer bytes) throws IOException {
-        while (bytes.isDirect() && bytes.hasRemaining()) {
-            int taken = socket.write(bytes, bytes.position(), bytes.limit());
-            if (taken <= 0) {
-                return;
-            }
-            bytes.position(bytes.position() + taken);
+    /** Gives the socket as much as it takes now, up to the first piece that is in the heap; returns how many bytes. No position moves. */
+    long write(ByteBuffer[] pieces) throws IOException {
+        int direct = 0;
+        while (direct < pieces.length && pieces[direct].isDirect()) {
+            direct++;
         }
+        return direct == 0 ? 0 : socket.writev(pieces, 0, direct, Long.MAX_VALUE);
     }
 
     @Override

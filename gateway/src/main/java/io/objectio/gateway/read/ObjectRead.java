@@ -130,16 +130,16 @@ final class ObjectRead {
         try {
             plain.check(head.read().job(), cells);
             boolean keptUp = true;
-            for (ReadCell cell : cells) {
+            while (!left.isEmpty()) {
                 if (!keepsUp()) {
                     keptUp = false;
                     putBackAhead();
                     if (!sink.awaitRoom(PAUSED)) {
-                        jobs.putBack(head.read().job().from(cell.index()));
+                        jobs.putBack(head.read().job().from(cells.get(cells.size() - left.size()).index()));
                         return;
                     }
                 }
-                sink.write(left.remove());
+                sink.writeSome(left);
             }
             if (keptUp && waits) {
                 aheadStripes = Math.min(aheadStripes + 1, parts.limits().aheadStripes());

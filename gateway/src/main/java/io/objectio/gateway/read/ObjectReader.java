@@ -5,6 +5,7 @@ import io.objectio.gateway.cluster.MetaUnavailableException;
 import io.objectio.protocol.meta.MetaResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Queue;
 
 /** Reads ranges of objects. Many at once, each on its caller's virtual thread; memory per call is bounded whatever the range. */
 public interface ObjectReader {
@@ -22,6 +23,11 @@ public interface ObjectReader {
     interface Sink {
         /** Takes over the payload's reference; waits while the client is slow. */
         void write(Payload bytes) throws IOException, InterruptedException;
+
+        /** Takes the first piece out of the queue and writes it, and perhaps the next ones, as far as the client takes them at once. */
+        default void writeSome(Queue<Payload> pieces) throws IOException, InterruptedException {
+            write(pieces.remove());
+        }
 
         /** Waits, at most so long, until the client takes more; false if it still does not. */
         default boolean awaitRoom(Duration atMost) throws IOException, InterruptedException {

@@ -13,6 +13,7 @@ import io.objectio.protocol.meta.VersionHead;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Queue;
 
 /** GetObject and HeadObject: one look-up, conditions, range, then the bytes. HEAD reads no byte, so it answers with all disks gone. */
 final class GetObject implements Operation {
@@ -155,6 +156,15 @@ final class GetObject implements Operation {
                 }
             }
             response.write(bytes);
+        }
+
+        @Override
+        public void writeSome(Queue<Payload> pieces) throws IOException, InterruptedException {
+            if (response.begun()) {
+                response.writeSome(pieces);
+            } else {
+                write(pieces.remove());
+            }
         }
 
         @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.channel.epoll.Epoll;
 import io.objectio.common.buffer.CountedPayload;
+import io.objectio.common.buffer.Payload;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import java.io.DataInputStream;
@@ -18,9 +19,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +46,7 @@ class LargeAnswersTest {
 
     /** The client's socket had no room. */
     private volatile boolean full;
+    private final AtomicInteger held = new AtomicInteger();
 
     private final HttpServer server = new HttpServer(HttpConfig.defaults("127.0.0.1", 0), Optional.empty(), new RequestHandler() {
         @Override
@@ -48,12 +54,7 @@ class LargeAnswersTest {
             try {
                 response.begin(200, LENGTH);
                 for (int piece = 0; piece < PIECES; piece++) {
-                    while (!response.awaitRoom(Duration.ofMillis(10))) {
-                        full = true;
-                    }
-                    ByteBuffer bytes = numbers((long) piece * PIECE_BYTES / Long.BYTES);
-                    response.write(CountedPayload.unpooled(ByteBuffer.allocate(HEAP_BYTES).put(bytes.slice(0, HEAP_BYTES)).flip()));
-                    response.write(CountedPayload.unpooled(bytes.position(HEAP_BYTES).slice()));
+                    write(response, numbers((long) piece * PIECE_BYTES / Long.BYTES));
                 }
                 response.end();
                 ended.complete(null);
@@ -66,6 +67,26 @@ class LargeAnswersTest {
         @Override
         public void refuse(BadFraming why, String requestId, S3Response response) throws IOException { response.send(400, new byte[0]); }
     }, Clock.system(), RandomSource.seeded(1));
+
+    /** In parts of odd lengths that are offered together, one of them in the heap. */
+    private void write(S3Response response, ByteBuffer bytes) throws IOException, InterruptedException {
+        Queue<Payload> parts = new ArrayDeque<>();
+        for (ByteBuffer part : List.of(bytes.slice(0, 3), ByteBuffer.allocate(HEAP_BYTES).put(bytes.slice(3, HEAP_BYTES)).flip(),
+                bytes.slice(3 + HEAP_BYTES, 1001 - HEAP_BYTES), bytes.slice(1004, 100_001), bytes.position(101_005).slice())) {
+            held.incrementAndGet();
+            parts.add(new CountedPayload(part, held::decrementAndGet));
+        }
+        try {
+            while (!parts.isEmpty()) {
+                while (!response.awaitRoom(Duration.ofMillis(10))) {
+                    full = true;
+                }
+                response.writeSome(parts);
+            }
+        } finally {
+            parts.forEach(Payload::release);
+        }
+    }
 
     private static ByteBuffer numbers(long first) {
         ByteBuffer bytes = ByteBuffer.allocateDirect(PIECE_BYTES);
@@ -82,7 +103,10 @@ class LargeAnswersTest {
     }
 
     @AfterEach
-    void close() { server.close(); }
+    void close() {
+        server.close();
+        assertThat(held).as("parts that were never released").hasValue(0);
+    }
 
     private Socket connect() throws IOException { return new Socket("127.0.0.1", server.address().getPort()); }
 
