@@ -16,17 +16,27 @@ final class LateAnswers {
     private int late;
     /** Since it was last found slow. */
     private int answers = NEWEST + 1;
+    /** When the first of those late answers came. */
+    private long lateSince;
     private long stays;
     private long until;
 
-    /** Takes an answer in; returns how many of the newest were late. Those of a disk that is known to be slow say nothing new. */
-    synchronized int answered(long now, boolean wasLate) {
+    /**
+     * Takes in the answer to a call that began at askedAt; returns how many of the newest speak against the disk. None do until a call is late that began after
+     * the first late answer: one pause of process or device holds up all calls in flight, and whichever disk answered first would be blamed. A disk that was slow
+     * just before needs no such proof, and one that is known to be slow says nothing new.
+     */
+    synchronized int answered(long askedAt, long now, boolean wasLate) {
         if (slow(now)) {
             return 0;
         }
+        if (late == 0) {
+            lateSince = now;
+        }
         late = (late << 1 | (wasLate ? 1 : 0)) & ((1 << NEWEST) - 1);
         answers = Math.min(answers + 1, NEWEST + 1);
-        return Integer.bitCount(late);
+        boolean lasts = answers <= NEWEST || (wasLate && askedAt - lateSince >= 0);
+        return lasts ? Integer.bitCount(late) : 0;
     }
 
     synchronized int count() { return Integer.bitCount(late); }

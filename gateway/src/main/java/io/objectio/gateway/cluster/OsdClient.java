@@ -109,7 +109,7 @@ public final class OsdClient implements DiskHealth {
     private void answered(DiskId disk, long took, long now, LatencyWindow own, PeerPace peers, Function<Seen, LateAnswers> kind) {
         own.record(now, took);
         LateAnswers late = kind.apply(of(disk));
-        if (late.answered(now, peers.late(now, took)) >= MANY_LATE && othersAreOnTime(disk, kind) && late.found(now)) {
+        if (late.answered(now - took, now, peers.late(now, took)) >= MANY_LATE && othersAreOnTime(disk, kind) && late.found(now)) {
             log.warn("disk found slow, others are asked first disk={} what={} newestMillis={} medianOfAllMillis={}", disk,
                     peers == allReads ? "reads" : "writes", took / MILLI, peers.median(now) / MILLI);
         }

@@ -27,11 +27,13 @@ class SlowDiskTest {
     private final AtomicLong now = new AtomicLong(1);
     private final ClusterMap map = TestCluster.map(6, 1, CodingScheme.RS_4_2);
     private Duration pace = Duration.ofMillis(1);
+    /** Answers wait for it. */
+    private CompletableFuture<Void> pause = CompletableFuture.completedFuture(null);
     private final OsdClient osds = new OsdClient(new Rpc() {
         @Override
         public CompletableFuture<Message> call(String address, Message request, Duration deadline) {
             now.addAndGet(pace.toNanos());
-            return CompletableFuture.completedFuture(new OsdResponse.CellData(CrcList.empty(), Payload.empty()));
+            return pause.thenApply(_ -> new OsdResponse.CellData(CrcList.empty(), Payload.empty()));
         }
 
         @Override
@@ -77,6 +79,19 @@ class SlowDiskTest {
         now.addAndGet(Duration.ofSeconds(10).toNanos());
         read(SLOW, 20, Duration.ofMillis(1));
         assertThat(osds.slow(SLOW)).isFalse();
+    }
+
+    @Test
+    void onePauseThatHoldsUpAllCallsInFlightMakesNoDiskSlow() {
+        readAll(1_000, Duration.ofMillis(1));
+        pause = new CompletableFuture<>();
+        read(SLOW, 16, Duration.ZERO);
+        now.addAndGet(Duration.ofMillis(30).toNanos());
+        pause.complete(null);
+        read(SLOW, 1, Duration.ofMillis(1));
+        assertThat(osds.slow(SLOW)).isFalse();
+        read(SLOW, 1, Duration.ofMillis(30));
+        assertThat(osds.slow(SLOW)).as("late again after the pause").isTrue();
     }
 
     @Test
