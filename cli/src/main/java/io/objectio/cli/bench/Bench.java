@@ -107,9 +107,10 @@ public final class Bench {
         progress.accept("measuring");
         long from = ticker.nanos() + plan.warmUp().toNanos();
         long until = from + plan.duration().toNanos();
+        ReadOrder reads = new ReadOrder(plan.objects(), random.nextInt(plan.objects()));
         Turns turns = new Turns(ticker, plan.rate());
         List<BenchWorker> workers = together(connection -> {
-            BenchWorker worker = new BenchWorker(plan, connection, pattern, random.nextLong(), nextObject, nextDeleted);
+            BenchWorker worker = new BenchWorker(plan, connection, pattern, random.nextLong(), nextObject, nextDeleted, reads);
             for (Optional<Operation> next = worker.choose(); next.isPresent() && ticker.nanos() - until < 0; next = worker.choose()) {
                 long due = turns.take();
                 warmUpOver(from);

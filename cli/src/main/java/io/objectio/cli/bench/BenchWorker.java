@@ -20,6 +20,7 @@ final class BenchWorker {
     private final S3Connection connection;
     private final Pattern pattern;
     private final RandomSource choices;
+    private final ReadOrder reads;
     private final AtomicLong nextObject;
     private final AtomicLong nextDeleted;
     private final Map<Operation, Tally> tallies = new EnumMap<>(Operation.class);
@@ -28,7 +29,9 @@ final class BenchWorker {
     private long listed;
 
     /** nextObject: the first that is not there; nextDeleted: the first that nobody deletes yet. */
-    BenchWorker(BenchPlan plan, S3Connection connection, Pattern pattern, long seed, AtomicLong nextObject, AtomicLong nextDeleted) {
+    BenchWorker(BenchPlan plan, S3Connection connection, Pattern pattern, long seed, AtomicLong nextObject, AtomicLong nextDeleted,
+            ReadOrder reads) {
+        this.reads = reads;
         this.plan = plan;
         this.connection = connection;
         this.pattern = pattern;
@@ -94,7 +97,7 @@ final class BenchWorker {
     }
 
     private Outcome get() throws BenchFailure, IOException {
-        long object = choices.nextInt(plan.objects());
+        long object = reads.next();
         long size = plan.sizes().ofObject(object);
         boolean[] wrong = new boolean[1];
         S3Connection.Response response = connection.request("GET", path(plan, object), Map.of(), 0, (_, _) -> ByteBuffer.allocate(0),
@@ -115,7 +118,7 @@ final class BenchWorker {
     }
 
     private Outcome stat() throws BenchFailure, IOException {
-        long object = choices.nextInt(plan.objects());
+        long object = reads.next();
         long size = plan.sizes().ofObject(object);
         S3Connection.Response response = connection.request("HEAD", path(plan, object), Map.of());
         checkLength("HEAD " + path(plan, object) + " tells ", response, size);

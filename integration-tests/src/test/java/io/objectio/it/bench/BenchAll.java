@@ -201,18 +201,23 @@ public final class BenchAll {
     }
 
     private void cold64m() throws Exception {
-        double disk = Limits.Sequential.measure(folder).read();
         try (Store store = Store.standalone(data())) {
-            // First others, out of the cache: what is measured is the store, not its compiler.
+            // First others, out of the cache and from the disks: what is measured is the store, not its compiler.
             Requests.Run _ = run(store, plan(store, Operation.get, LARGE, 4, 16), () -> {}, () -> {});
-            // More objects than are read, each read about once: the cache stays cold.
-            BenchPlan once = new BenchPlan(URI.create(store.endpoint()), "cold", Operation.get, ObjectSizes.of(LARGE), 4,
-                    Duration.ofSeconds(3), Duration.ZERO, 192).kept();
-            Requests.Run run = run(store, once, () -> unchecked(() -> Limits.dropCached(store.data())), () -> {});
+            Requests.Run _ = coldGets(store, Duration.ofSeconds(8));
+            double before = Limits.Sequential.measure(folder).read();
+            Requests.Run run = coldGets(store, Duration.ofSeconds(3));
+            double disk = (before + Limits.Sequential.measure(folder).read()) / 2;
             figures.add(
                     Figure.ratio("GET 64 MiB cold, 4 streams, to sequential disk read", run.figures().bytesPerSecond() / 1e6, disk / 1e6,
                             "%,.0f MB/s", 0.85, 0.95));
         }
+    }
+
+    /** Of new objects, more than are read in four seconds at 3 GB/s: none is read twice, and the cache stays cold. */
+    private static Requests.Run coldGets(Store store, Duration time) throws Exception {
+        return run(store, plan(store, Operation.get, LARGE, 4, 192).forOnly(SETTLE, time),
+                () -> unchecked(() -> Limits.dropCached(store.data())), () -> {});
     }
 
     private void away() throws Exception {

@@ -129,7 +129,7 @@ final class Requests {
             throws BenchFailure, ConfigException, IOException, InterruptedException {
         CpuWatch watch = new CpuWatch(store, prepared, atEnd);
         BenchFigures figures = new Bench(plan, store.credentials(), ServerTrust.of(Optional.empty()), Clock.system(), Ticker.system(),
-                RandomSource.seeded(1), line -> {}, watch).run().figures().getFirst();
+                RandomSource.secure(), line -> {}, watch).run().figures().getFirst();
         say(String.format(Locale.ROOT,
                 "%s of %s, %d connections: %,.0f/s, %,.1f MB/s, p50 %.2f p99 %.2f ms, %d errors, cpu %.2f cores",
                 plan.operation(), plan.sizes(), plan.concurrency(), figures.requestsPerSecond(), figures.bytesPerSecond() / 1e6,
