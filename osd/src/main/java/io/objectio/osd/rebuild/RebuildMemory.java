@@ -30,7 +30,7 @@ public final class RebuildMemory {
     }
 
     /**
-     * 24 MiB: eight large shards at once, or hundreds of small ones. What is read counts too, though others hold it. Three more at a time than there are
+     * 24 MiB: four large shards at once, or hundreds of small ones. What is read counts too, though others hold it. Three more at a time than there are
      * processors: while some wait for their disks, others compute. With one more, two cores made 122 to 170 MiB a second of a lost disk, with three 191 to
      * 203, and clients waited no longer.
      */
