@@ -220,15 +220,18 @@ public final class BenchAll {
                 () -> unchecked(() -> Limits.dropCached(store.data())), () -> {});
     }
 
+    /** Two stores: a disk that comes and goes for each turn would be kept out as flapping. Of six disks nothing can be rebuilt. */
     private void away() throws Exception {
-        try (Store store = Store.standalone(data())) {
+        try (Store healthy = Store.standalone(folder.resolve("healthy")); Store store = Store.standalone(data())) {
+            BenchPlan limit = plan(healthy, Operation.get, 1 << 20, 16, 500);
             BenchPlan plan = plan(store, Operation.get, 1 << 20, 16, 500);
-            Requests.Run healthy = run(store, plan);
-            BenchPlan again = plan(store, Operation.get, 1 << 20, 16, 500);
-            Requests.Run degraded = run(store, again,
+            Requests.Run _ = run(healthy, limit);
+            Requests.Run _ = run(store, plan,
                     () -> unchecked(() -> Files.move(store.data().resolve("disk3"), store.data().resolve("disk3.away"))), () -> {});
-            figures.add(Figure.ratio("GET 1 MiB with one disk away, 16 connections, to healthy", degraded.figures().requestsPerSecond(),
-                    healthy.figures().requestsPerSecond(), "%,.0f/s", 0.9, 0.97));
+            Pair pair = inTurn(() -> run(store, plan.again().forOnly(SETTLE, TURN)),
+                    () -> run(healthy, limit.again().forOnly(SETTLE, TURN)));
+            figures.add(Figure.ratio("GET 1 MiB with one disk away, 16 connections, to healthy", pair.one().figures().requestsPerSecond(),
+                    pair.limit().figures().requestsPerSecond(), "%,.0f/s", 0.9, 0.97));
         }
     }
 
