@@ -178,9 +178,11 @@ class LargeAnswersTest {
         try (Socket socket = connect()) {
             DataInputStream in = ask(socket);
             long at = 0;
-            // who has next to nothing waiting is left alone
-            for (; !isCutOff(); at += 1 << 20) {
-                read(in, at, at + (1 << 20));
+            // Who has next to nothing waiting is left alone. After whole pieces the socket would fill at the same place of one each time.
+            int step = 4 * PIECE_BYTES + 90_000;
+            for (; !isCutOff(); at += step) {
+                assertThat(at + step).as("it is cut off before the answer ends").isLessThan(LENGTH);
+                read(in, at, at + step);
             }
             long rest = at;
             assertThatThrownBy(() -> read(in, rest, LENGTH)).isInstanceOf(EOFException.class);
