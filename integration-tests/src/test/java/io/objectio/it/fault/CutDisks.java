@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * File systems in image files, whose power can be cut: what the kernel holds in memory and nobody has synced is gone afterwards, data and
- * journal. Needs root, loop devices and mkfs.ext4.
+ * journal. Needs root, loop devices and the file system's mkfs.
  *
  * <p>The kernel's shutdown ioctl stops a file system without writing anything more, as its own crash tests do. The journal is committed
  * rarely ({@code commit=}), so that a name that was never synced is really lost.
@@ -31,29 +31,46 @@ final class CutDisks implements AutoCloseable {
     /** Neither the data nor the journal is flushed. */
     private static final int NO_LOG_FLUSH = 2;
     private static final int O_RDONLY = 0;
-    private static final String OPTIONS = "loop,commit=300";
     private static final int UNMOUNT_TRIES = 100;
 
+    /** How one is made and mounted. */
+    enum FileSystem {
+        EXT4("mkfs.ext4", "4096", "loop,commit=300"), EXT4_LARGE_BLOCKS("mkfs.ext4", "65536", "loop,commit=300"), XFS("mkfs.xfs",
+                "size=4096", "loop");
+
+        private final String mkfs;
+        private final String blocks;
+        private final String options;
+
+        FileSystem(String mkfs, String blocks, String options) {
+            this.mkfs = mkfs;
+            this.blocks = blocks;
+            this.options = options;
+        }
+    }
+
+    private final FileSystem kind;
     private final Path folder;
     private final int count;
     private final List<Path> mounted = new ArrayList<>();
 
-    private CutDisks(Path folder, int count) {
+    private CutDisks(FileSystem kind, Path folder, int count) {
+        this.kind = kind;
         this.folder = folder;
         this.count = count;
     }
 
     /** Why it cannot be done here, if so. */
-    static Optional<String> obstacle(Path scratch) throws IOException, InterruptedException {
+    static Optional<String> obstacle(FileSystem kind, Path scratch) throws IOException, InterruptedException {
         if (!"root".equals(System.getProperty("user.name"))) {
             return Optional.of("only root may mount");
         }
-        for (String tool : List.of("mkfs.ext4", "mount", "umount")) {
+        for (String tool : List.of(kind.mkfs, "mount", "umount")) {
             if (Arrays.stream(System.getenv("PATH").split(":")).noneMatch(place -> Files.isExecutable(Path.of(place, tool)))) {
                 return Optional.of(tool + " is not installed");
             }
         }
-        try (CutDisks trial = make(Files.createDirectories(scratch), 1, 64L << 20)) {
+        try (CutDisks trial = make(kind, Files.createDirectories(scratch), 1, 512L << 20)) {
             trial.cutPower();
             return Optional.empty();
         } catch (IOException e) {
@@ -62,15 +79,15 @@ final class CutDisks implements AutoCloseable {
     }
 
     /** Makes so many file systems of so many bytes (sparse) and mounts them. */
-    static CutDisks make(Path folder, int count, long bytes) throws IOException, InterruptedException {
-        CutDisks disks = new CutDisks(folder, count);
+    static CutDisks make(FileSystem kind, Path folder, int count, long bytes) throws IOException, InterruptedException {
+        CutDisks disks = new CutDisks(kind, folder, count);
         boolean made = false;
         try {
             for (int i = 0; i < count; i++) {
                 try (RandomAccessFile image = new RandomAccessFile(disks.image(i).toFile(), "rw")) {
                     image.setLength(bytes);
                 }
-                run("mkfs.ext4", "-q", "-F", disks.image(i).toString());
+                run(kind.mkfs, "-q", kind == FileSystem.XFS ? "-f" : "-F", "-b", kind.blocks, disks.image(i).toString());
             }
             disks.mountAll();
             made = true;
@@ -95,7 +112,7 @@ final class CutDisks implements AutoCloseable {
                 continue;
             }
             Files.createDirectories(root(i));
-            run("mount", "-o", OPTIONS, image(i).toString(), root(i).toString());
+            run("mount", "-o", kind.options, image(i).toString(), root(i).toString());
             mounted.add(root(i));
         }
     }

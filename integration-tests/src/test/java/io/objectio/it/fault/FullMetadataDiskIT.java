@@ -38,10 +38,10 @@ class FullMetadataDiskIT {
     @Test
     @DisplayName("S36: a metadata node whose disk is full ends by itself, the others go on, and it comes back when there is space again")
     void endsByItselfAndComesBackWhenThereIsSpace() throws Exception {
-        Optional<String> obstacle = CutDisks.obstacle(directory.resolve("trial"));
+        Optional<String> obstacle = CutDisks.obstacle(CutDisks.FileSystem.EXT4, directory.resolve("trial"));
         assumeTrue(obstacle.isEmpty(), () -> "full disks are not tried: " + obstacle.orElseThrow());
         Path data = Files.createDirectory(directory.resolve("cluster"));
-        try (CutDisks disks = CutDisks.make(Files.createDirectory(directory.resolve("disks")), 1, BYTES)) {
+        try (CutDisks disks = CutDisks.make(CutDisks.FileSystem.EXT4, Files.createDirectory(directory.resolve("disks")), 1, BYTES)) {
             Path own = Files.createDirectories(disks.root(0).resolve("data"));
             Files.createSymbolicLink(Files.createDirectory(data.resolve("meta1")).resolve("data"), own);
             try (DevClusterProcess cluster = DevClusterProcess.start(data, 1, "--meta", "3", "--osd", "3", "--disks", "2", "--repair", "0");

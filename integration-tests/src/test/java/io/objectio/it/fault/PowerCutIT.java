@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -42,6 +42,7 @@ class PowerCutIT {
     Path folder;
     /** Of the metadata: one in DIR, or five on the disks. */
     private int members = 1;
+    private CutDisks.FileSystem fileSystem = CutDisks.FileSystem.EXT4;
 
     @Test
     void whatWasAcknowledgedSurvivesPowerCuts() throws Exception { cuts(CUTS, 0, seed()); }
@@ -57,14 +58,28 @@ class PowerCutIT {
         cuts(2, 0, seed());
     }
 
+    @Test
+    @Tag("long")
+    void whatWasAcknowledgedSurvivesPowerCutsOnXfs() throws Exception {
+        fileSystem = CutDisks.FileSystem.XFS;
+        cuts(6, 0, seed());
+    }
+
+    /** Nothing aligned to 4 KiB can be written past the page cache there. */
+    @Test
+    void disksWithBlocksLargerThanAPageServe() throws Exception {
+        fileSystem = CutDisks.FileSystem.EXT4_LARGE_BLOCKS;
+        cuts(1, 0, seed());
+    }
+
     /** The Raft log cannot be written any more: the process ends by itself, with a failure, and what was acknowledged is there afterwards. */
     @Test
     @Tag("long")
     void metadataDiskThatFailsEndsTheProcessWithAFailure() throws Exception {
-        Optional<String> obstacle = CutDisks.obstacle(folder.resolve("trial"));
+        Optional<String> obstacle = CutDisks.obstacle(fileSystem, folder.resolve("trial"));
         assumeTrue(obstacle.isEmpty(), () -> "power cuts are not tried: " + obstacle.orElseThrow());
         RememberingLoad load = new RememberingLoad();
-        try (CutDisks disks = CutDisks.make(Files.createDirectory(folder.resolve("fails")), DISKS + 1, BYTES)) {
+        try (CutDisks disks = CutDisks.make(fileSystem, Files.createDirectory(folder.resolve("fails")), DISKS + 1, BYTES)) {
             try (StandaloneProcess store = start(disks, "at first"); S3Client client = Clients.aws(store)) {
                 client.createBucket(request -> request.bucket(RememberingLoad.BUCKET));
                 load.runUntil(client, 20, 1, store::text, () -> {
@@ -81,7 +96,7 @@ class PowerCutIT {
     private static long seed() { return Long.getLong("objectio.powercut.seed", new Random().nextLong()); }
 
     private void cuts(int cuts, int cutsOfFirstStart, long seed) throws Exception {
-        Optional<String> obstacle = CutDisks.obstacle(folder.resolve("trial"));
+        Optional<String> obstacle = CutDisks.obstacle(fileSystem, folder.resolve("trial"));
         assumeTrue(obstacle.isEmpty(), () -> "power cuts are not tried: " + obstacle.orElseThrow());
         System.out.println("power cuts with -Dobjectio.powercut.seed=" + seed);
         Random random = new Random(seed);
@@ -89,7 +104,7 @@ class PowerCutIT {
             cutFirstStart(Files.createDirectory(folder.resolve("first" + i)), random);
         }
         RememberingLoad load = new RememberingLoad();
-        try (CutDisks disks = CutDisks.make(Files.createDirectory(folder.resolve("cut")), DISKS + 1, BYTES)) {
+        try (CutDisks disks = CutDisks.make(fileSystem, Files.createDirectory(folder.resolve("cut")), DISKS + 1, BYTES)) {
             for (int cut = 1; cut <= cuts; cut++) {
                 String when = "seed " + seed + ", before cut " + cut;
                 if (cut > 1 && random.nextInt(3) == 0) {
@@ -98,6 +113,7 @@ class PowerCutIT {
                 try (StandaloneProcess store = start(disks, when); S3Client client = Clients.aws(store)) {
                     if (cut == 1) {
                         client.createBucket(request -> request.bucket(RememberingLoad.BUCKET));
+                        load.fillFirstSegments(client);
                     }
                     load.verify(client, when, store::text);
                     if (cut == GIVE_UP_BEFORE_CUT) {
@@ -120,7 +136,7 @@ class PowerCutIT {
 
     /** A store that never was ready has promised nothing, but it has to come up. */
     private void cutFirstStart(Path place, Random random) throws Exception {
-        try (CutDisks disks = CutDisks.make(place, DISKS + 1, BYTES)) {
+        try (CutDisks disks = CutDisks.make(fileSystem, place, DISKS + 1, BYTES)) {
             cutStart(disks, random);
             try (StandaloneProcess store = start(disks, "after a cut in the first start")) {
                 assertThat(store.stop()).isZero();

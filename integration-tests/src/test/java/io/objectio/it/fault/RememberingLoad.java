@@ -44,6 +44,8 @@ final class RememberingLoad {
     private static final int[] SIZES = {0, 1, 1000, 4096, 70_000, 300_000, 1_100_000, 2_500_000, 5_000_000};
     private static final int PART = 5 << 20;
     private static final int CRUMBS = 300;
+    private static final int FILLERS = 48;
+    private static final int FILLER_BYTES = 3_000_000;
 
     /** The content of a key, or nothing. */
     record Content(String seed, int length) {
@@ -117,6 +119,15 @@ final class RememberingLoad {
         kept.forEach(key -> possible.put(key, Set.of(Optional.ofNullable(crumbs.remove(key)))));
         client.deleteObjects(request -> request.bucket(BUCKET).delete(
                 delete -> delete.objects(crumbs.keySet().stream().map(key -> ObjectIdentifier.builder().key(key).build()).toList())));
+    }
+
+    /** Objects whose shards are large groups of the logs, more than their first segments hold: what follows goes into reserved ones. */
+    void fillFirstSegments(S3Client client) throws Exception {
+        SideBySide.each(IntStream.range(0, FILLERS).mapToObj(i -> "filler" + versions.incrementAndGet()).toList(), key -> {
+            Content content = new Content(key, FILLER_BYTES);
+            client.putObject(request -> request.bucket(BUCKET).key(key), RequestBody.fromBytes(content.bytes()));
+            possible.put(key, Set.of(Optional.of(content)));
+        });
     }
 
     /** One thread's keys and what it does next. */

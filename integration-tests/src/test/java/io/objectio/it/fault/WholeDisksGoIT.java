@@ -38,12 +38,12 @@ class WholeDisksGoIT {
     @Test
     @DisplayName("S2, S8, D1: any two whole disks go while it runs, and any two while it is stopped: everything reads and writes")
     void losesNothingWithAnyTwo() throws Exception {
-        Optional<String> obstacle = CutDisks.obstacle(folder.resolve("trial"));
+        Optional<String> obstacle = CutDisks.obstacle(CutDisks.FileSystem.EXT4, folder.resolve("trial"));
         assumeTrue(obstacle.isEmpty(), () -> "whole disks are not taken away: " + obstacle.orElseThrow());
         System.out.println("whole disks go with -Dobjectio.disks.seed=" + seed);
         Random random = new Random(seed);
         RememberingLoad load = new RememberingLoad();
-        try (CutDisks disks = CutDisks.make(Files.createDirectory(folder.resolve("disks")), DISKS, BYTES)) {
+        try (CutDisks disks = CutDisks.make(CutDisks.FileSystem.EXT4, Files.createDirectory(folder.resolve("disks")), DISKS, BYTES)) {
             for (int round = 0; round < ROUNDS; round++) {
                 List<Integer> running = two(random);
                 String when = "seed " + seed + ", round " + round + ", without disks " + running;

@@ -49,6 +49,8 @@ final class DirectChoice {
         return direct;
     }
 
+    synchronized boolean possible() { return possible; }
+
     /** Here it does not go; never asked again. */
     synchronized void cannot(String why) {
         if (!decided || direct) {

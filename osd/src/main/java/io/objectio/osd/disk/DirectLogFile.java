@@ -11,19 +11,23 @@ import java.nio.file.Path;
  * copy into. Everything else goes through the page cache, which the kernel keeps true to what is written past it.
  */
 final class DirectLogFile extends ChannelDiskFile {
-    /** Larger groups are worth a gathering write and its sync. */
-    private static final int STAGED_BYTES = 1 << 20;
+    /** From here on fresh pages of the cache cost more of the processors than all else that a log does. */
+    static final int LARGE_BYTES = 256 << 10;
+    /** The largest group of the usual log. */
+    private static final int STAGED_BYTES = 4 << 20;
     /** The parts of a group lie anywhere in memory. For the writers of all disks of the process. */
-    private static final BufferRegion STAGED = new BufferRegion(32L * STAGED_BYTES);
+    private static final BufferRegion STAGED = new BufferRegion(8L * STAGED_BYTES);
 
     private final Path path;
     private final FileChannel direct;
+    private final int fromBytes;
 
-    /** Owns both channels. */
-    DirectLogFile(Path path, FileChannel cached, FileIdentity identity, FileChannel direct) {
+    /** Owns both channels. Groups below fromBytes go through the page cache. */
+    DirectLogFile(Path path, FileChannel cached, FileIdentity identity, FileChannel direct, int fromBytes) {
         super(path, cached, identity);
         this.path = path;
         this.direct = direct;
+        this.fromBytes = fromBytes;
     }
 
     @Override
@@ -32,7 +36,7 @@ final class DirectLogFile extends ChannelDiskFile {
         for (ByteBuffer source : sources) {
             length += source.remaining();
         }
-        if (length > STAGED_BYTES) {
+        if (length < fromBytes || length > STAGED_BYTES) {
             super.writeDurably(sources, offset);
             return;
         }

@@ -16,6 +16,8 @@ public interface DiskIo {
         READ, READ_WRITE,
         /** As READ_WRITE, and {@link DiskFile#writeDurably} is one call past the page cache, where the file system can do that. */
         READ_WRITE_DIRECT,
+        /** The same for large writes only; small ones stay in the page cache for their readers. */
+        READ_WRITE_LARGE_DIRECT,
         /** For reading large pieces that nobody reads again soon: the page cache may be passed by. */
         READ_ONCE,
         /** For reading and writing; EXISTS if it is there. */

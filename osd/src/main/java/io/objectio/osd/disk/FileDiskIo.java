@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,8 @@ public final class FileDiskIo implements DiskIo {
     private static final Logger log = LoggerFactory.getLogger(FileDiskIo.class);
     private static final Set<OpenOption> NEW = Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
     private static final Optional<OpenOption> DIRECT = direct();
+    /** What our writes are aligned to. Past the page cache the JDK takes only whole blocks of the file system. */
+    private static final int BLOCK_BYTES = 4096;
 
     private final Ticker ticker;
     /** By device, as disks of one process differ. */
@@ -49,7 +52,8 @@ public final class FileDiskIo implements DiskIo {
             return switch (mode) {
                 case READ -> openChannel(path, Set.of(StandardOpenOption.READ));
                 case READ_WRITE -> openChannel(path, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE));
-                case READ_WRITE_DIRECT -> openDirect(path);
+                case READ_WRITE_DIRECT -> openDirect(path, 0);
+                case READ_WRITE_LARGE_DIRECT -> openDirect(path, DirectLogFile.LARGE_BYTES);
                 case CREATE_NEW -> openChannel(path, NEW);
                 case CREATE_LARGE -> openLarge(path);
                 case READ_ONCE -> openOnce(path);
@@ -72,12 +76,12 @@ public final class FileDiskIo implements DiskIo {
         }
     }
 
-    private static DiskFile openDirect(Path path) throws IOException {
-        if (DIRECT.isPresent()) {
+    private DiskFile openDirect(Path path, int fromBytes) throws IOException {
+        if (DIRECT.isPresent() && choice(path, identityOf(path)).possible()) {
             FileChannel cached = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
             try {
                 return new DirectLogFile(path, cached, identityOf(path),
-                        FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.DSYNC, DIRECT.get()));
+                        FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.DSYNC, DIRECT.get()), fromBytes);
             } catch (UnsupportedOperationException | FileSystemException e) {
                 log.debug("not opened past the page cache path={}", path, e);
                 cached.close();
@@ -91,7 +95,7 @@ public final class FileDiskIo implements DiskIo {
 
     private DiskFile openOnce(Path path) throws IOException {
         FileIdentity identity = identityOf(path);
-        if (DIRECT.isPresent() && choice(identity.device()).readsDirect()) {
+        if (DIRECT.isPresent() && choice(path, identity).readsDirect()) {
             try {
                 FileChannel channel = FileChannel.open(path, Set.of(StandardOpenOption.READ, DIRECT.get()));
                 return new OnceReadFile(path, new OnceReadFile.Direct() {
@@ -108,7 +112,18 @@ public final class FileDiskIo implements DiskIo {
         return openChannel(path, Set.of(StandardOpenOption.READ));
     }
 
-    private DirectChoice choice(long device) { return choices.computeIfAbsent(device, number -> new DirectChoice("device " + number)); }
+    private DirectChoice choice(Path path, FileIdentity identity) throws IOException {
+        DirectChoice known = choices.get(identity.device());
+        if (known != null) {
+            return known;
+        }
+        DirectChoice first = new DirectChoice("device " + identity.device());
+        long block = Files.getFileStore(path).getBlockSize();
+        if (block > BLOCK_BYTES) {
+            first.cannot("its file system has blocks of " + block + " bytes");
+        }
+        return choices.computeIfAbsent(identity.device(), _ -> first);
+    }
 
     /** The JDK's own option past the page cache, found by name: to name it in the code is a warning that nothing turns off. */
     public static Optional<OpenOption> direct() {
@@ -122,8 +137,8 @@ public final class FileDiskIo implements DiskIo {
     }
 
     private DiskFile openLarge(Path path) throws IOException {
-        Path folder = path.toAbsolutePath().getParent();
-        DirectChoice choice = choice(identityOf(folder == null ? path : folder).device());
+        Path folder = Objects.requireNonNullElse(path.toAbsolutePath().getParent(), path);
+        DirectChoice choice = choice(folder, identityOf(folder));
         if (DIRECT.isEmpty()) {
             choice.cannot("this Java has no option for it");
         } else if (choice.tryDirect()) {

@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * longer than its bytes.
  */
 final class LargeDiskFile implements DiskFile {
-    /** A page, and a multiple of every block size. */
+    /** A page; file systems with larger blocks are written through the cache. */
     private static final int BLOCK = 4096;
     /** A cell that came over the network is one write. */
     private static final int SCRATCH_BYTES = 256 << 10;

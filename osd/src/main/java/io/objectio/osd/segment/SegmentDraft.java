@@ -72,7 +72,6 @@ final class SegmentDraft {
     /** Gives the segment its name, durably, and opens it as groups are to be written. All of it has to be filled. */
     Segment finish(DiskIo.Mode mode) throws DiskIoException {
         Path named = layout.segment(header.segment());
-        // groups are read again soon: from here on through the page cache
         file.close();
         orClose(inTheMaking(), () -> io.rename(inTheMaking(), named));
         orClose(named, () -> io.syncDirectory(layout.log()));

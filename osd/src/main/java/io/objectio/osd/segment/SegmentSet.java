@@ -106,7 +106,7 @@ public final class SegmentSet implements AutoCloseable {
 
     /** Takes a segment that is written. The caller holds it, so that it stays open however many others are read meanwhile. */
     Segment add(SegmentDraft draft) throws DiskIoException {
-        Segment segment = draft.finish(syncs == SyncMethod.DIRECT ? DiskIo.Mode.READ_WRITE_DIRECT : DiskIo.Mode.READ_WRITE);
+        Segment segment = draft.finish(syncs == SyncMethod.DIRECT ? DiskIo.Mode.READ_WRITE_DIRECT : DiskIo.Mode.READ_WRITE_LARGE_DIRECT);
         segment.hold();
         synchronized (this) {
             fileBytes.put(segment.sequence(), segment.fileBytes());

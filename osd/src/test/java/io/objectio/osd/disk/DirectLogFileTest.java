@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What went past the page cache is what readers find, though the cache had the blocks before. */
 class DirectLogFileTest {
@@ -19,8 +19,10 @@ class DirectLogFileTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(ints = {2 * BLOCK, 1 << 20, (1 << 20) + BLOCK})
-    void readersSeeWhatWasWrittenPastTheCache(int length) throws DiskIoException, IOException {
+    @CsvSource({"READ_WRITE_DIRECT, 8", "READ_WRITE_DIRECT, 4096", "READ_WRITE_DIRECT, 4100", "READ_WRITE_LARGE_DIRECT, 8",
+            "READ_WRITE_LARGE_DIRECT, 256"})
+    void readersSeeWhatWasWrittenPastTheCache(DiskIo.Mode mode, int kibibytes) throws DiskIoException, IOException {
+        int length = kibibytes << 10;
         Path path = folder.resolve("segment");
         Files.write(path, new byte[length + 2 * BLOCK]);
         byte[] bytes = new byte[length];
@@ -28,7 +30,7 @@ class DirectLogFileTest {
         ByteBuffer head = ByteBuffer.allocateDirect(100).put(bytes, 0, 100).flip();
         ByteBuffer rest = ByteBuffer.allocateDirect(length - 100).put(bytes, 100, length - 100).flip();
 
-        try (DiskFile file = new FileDiskIo().open(path, DiskIo.Mode.READ_WRITE_DIRECT)) {
+        try (DiskFile file = new FileDiskIo().open(path, mode)) {
             file.writeDurably(new ByteBuffer[]{head, rest}, BLOCK);
 
             ByteBuffer read = ByteBuffer.allocate(length);
