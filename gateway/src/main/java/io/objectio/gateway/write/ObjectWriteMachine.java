@@ -46,7 +46,7 @@ public final class ObjectWriteMachine {
 
         BlobId nextBlob() throws MetaUnavailableException;
 
-        Optional<PgChooser.Choice> choose(ClusterMap map, Predicate<PgRow> allowed);
+        Optional<PgChooser.Choice> choose(ClusterMap map, long blobBytes, Predicate<PgRow> allowed);
     }
 
     /** What is known of a blob when its last stripe is encoded: CRC of the plain bytes, and of each of the k+m shards. */
@@ -356,7 +356,7 @@ public final class ObjectWriteMachine {
 
     private Optional<BlobWriteMachine> begin(long bytes, Predicate<PgRow> allowed, int tries, List<WriteAction> out) {
         ClusterMap map = around.map();
-        Optional<PgChooser.Choice> choice = around.choose(map, allowed);
+        Optional<PgChooser.Choice> choice = around.choose(map, bytes, allowed);
         if (choice.isEmpty()) {
             String earlier = pieces.stream().map(piece -> piece.machine.failure()).filter(why -> !why.isEmpty()).findFirst().orElse("");
             endWithout("no placement group of map " + map.epoch() + " can be written now" + (earlier.isEmpty() ? "" : "; " + earlier), out);

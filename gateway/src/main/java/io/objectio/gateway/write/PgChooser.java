@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the placement group for a blob: of the best class that has any, the less loaded of two at random. Load is the number of blobs that this
- * gateway is writing there. Any thread.
+ * gateway is writing there. Small blobs stay with a group for a {@link GroupRun}, while all is well with it. Any thread.
  *
  * <p>Classes, best first: writable; writable but moving; writable with one slot away (by the map, or by calls that failed or were late a
  * moment ago: that disk is not written then, another stands in if one is free); groups with more such slots, of which the map holds all but one for good, as when two hosts have just
@@ -45,6 +45,10 @@ public final class PgChooser {
         Choice(PgRow pg, Set<Integer> absent) { this(pg, absent, Map.of()); }
     }
 
+    /** So many blobs under way in a group end a run: a busy gateway needs more than six disks. */
+    private static final int RUN_LOAD = 16;
+    private static final int WELL = 0;
+    private static final int MOVING = 1;
     private static final int ONE_AWAY = 2;
     private static final int SILENT = 3;
     private static final int READ_ONLY = 4;
@@ -52,13 +56,14 @@ public final class PgChooser {
     private record Sorted(ClusterMap map, List<PgRow> groups) {}
 
     private final RandomSource random;
+    private final GroupRun run = new GroupRun();
     private volatile @Nullable Sorted sorted;
     private final ConcurrentHashMap<PgId, AtomicInteger> load = new ConcurrentHashMap<>();
 
     public PgChooser(RandomSource random) { this.random = random; }
 
     /** Empty if no group that is allowed can take a blob now. The choice counts as load until {@link #done}. */
-    public Optional<Choice> choose(ClusterMap map, DiskHealth health, Predicate<PgRow> allowed) {
+    public Optional<Choice> choose(ClusterMap map, DiskHealth health, long blobBytes, Predicate<PgRow> allowed) {
         List<List<Choice>> classes = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (PgRow pg : groups(map)) {
             if (allowed.test(pg)) {
@@ -67,7 +72,7 @@ public final class PgChooser {
         }
         for (int i = 0; i < classes.size(); i++) {
             if (!classes.get(i).isEmpty()) {
-                Choice taken = lessLoaded(classes.get(i));
+                Choice taken = i == WELL && blobBytes <= GroupRun.MAX_BLOB_BYTES ? inRun(classes.get(i)) : lessLoaded(classes.get(i));
                 Choice served = i < ONE_AWAY ? taken : withStandIns(taken, map, health);
                 if (i == READ_ONLY && served.standIns().isEmpty()) {
                     return Optional.empty();
@@ -109,7 +114,7 @@ public final class PgChooser {
         if (map.writability(pg) == Writability.READ_ONLY) {
             classes.get(READ_ONLY).add(new Choice(pg, away));
         } else if (away.isEmpty() && suspect.isEmpty()) {
-            classes.get(moving ? 1 : 0).add(new Choice(pg, Set.of()));
+            classes.get(moving ? MOVING : WELL).add(new Choice(pg, Set.of()));
         } else if (away.size() + suspect.size() == 1 && pg.scheme().m() > 1) {
             classes.get(ONE_AWAY).add(new Choice(pg, away.isEmpty() ? suspect : away));
         } else {
@@ -144,6 +149,18 @@ public final class PgChooser {
             }
         }
         return used.size() < pg.scheme().ackShards() ? choice : new Choice(pg, absent, standIns);
+    }
+
+    private Choice inRun(List<Choice> candidates) {
+        Optional<PgId> same = run.next().filter(pg -> counter(pg).get() < RUN_LOAD);
+        for (Choice candidate : candidates) {
+            if (same.isPresent() && candidate.pg().id().equals(same.get())) {
+                return candidate;
+            }
+        }
+        Choice first = lessLoaded(candidates);
+        run.begin(first.pg().id());
+        return first;
     }
 
     private Choice lessLoaded(List<Choice> candidates) {

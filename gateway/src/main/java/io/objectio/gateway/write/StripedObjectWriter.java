@@ -13,11 +13,11 @@ import io.objectio.gateway.cluster.DiskHealth;
 import io.objectio.gateway.cluster.MetaClient;
 import io.objectio.gateway.cluster.MetaUnavailableException;
 import io.objectio.gateway.cluster.OsdClient;
+import io.objectio.gateway.stripe.StripeMemory;
+import io.objectio.gateway.stripe.Waiting;
 import io.objectio.protocol.manifest.Manifest;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
-import io.objectio.gateway.stripe.StripeMemory;
-import io.objectio.gateway.stripe.Waiting;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -48,8 +48,8 @@ public final class StripedObjectWriter implements ObjectWriter, AutoCloseable {
                 public BlobId nextBlob() throws MetaUnavailableException { return meta.nextBlob(); }
 
                 @Override
-                public Optional<PgChooser.Choice> choose(ClusterMap map, Predicate<PgRow> allowed) {
-                    return chooser.choose(map, osds, allowed);
+                public Optional<PgChooser.Choice> choose(ClusterMap map, long blobBytes, Predicate<PgRow> allowed) {
+                    return chooser.choose(map, osds, blobBytes, allowed);
                 }
 
                 @Override

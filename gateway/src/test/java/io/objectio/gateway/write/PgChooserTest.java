@@ -8,6 +8,7 @@ import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.PgId;
 import io.objectio.common.time.RandomSource;
 import io.objectio.gateway.cluster.CalmHealth;
 import io.objectio.gateway.cluster.TestCluster;
@@ -20,10 +21,47 @@ import org.junit.jupiter.api.Test;
 
 /** A slow disk must not set the pace of writes, and never costs more than one shard. */
 class PgChooserTest {
+    private static final int SMALL = 64 << 10;
+    private static final ClusterMap EIGHT = TestCluster.map(8, 8, CodingScheme.RS_4_2);
+
     private final CalmHealth health = new CalmHealth();
     private final PgChooser chooser = new PgChooser(RandomSource.seeded(1));
 
-    private PgChooser.Choice choose(ClusterMap map) { return chooser.choose(map, health, _ -> true).orElseThrow(); }
+    private PgChooser.Choice choose(ClusterMap map) { return chooser.choose(map, health, SMALL, _ -> true).orElseThrow(); }
+
+    /** The groups of blobs that are written one after another. */
+    private List<PgId> written(int blobs, long bytes) {
+        return IntStream.range(0, blobs).mapToObj(_ -> {
+            PgId pg = chooser.choose(EIGHT, health, bytes, _ -> true).orElseThrow().pg().id();
+            chooser.done(pg);
+            return pg;
+        }).toList();
+    }
+
+    private static long changes(List<PgId> groups) {
+        return IntStream.range(1, groups.size()).filter(i -> !groups.get(i).equals(groups.get(i - 1))).count();
+    }
+
+    @Test
+    void manySmallBlobsGoInRunsButNeitherTheFirstNorLargeOnes() {
+        assertThat(changes(written(100, SMALL))).isGreaterThan(70);
+        assertThat(Set.copyOf(written(5000, SMALL))).hasSize(8);
+        assertThat(changes(written(6400, SMALL))).isBetween(70L, 100L);
+        assertThat(changes(written(100, 8 << 20))).isGreaterThan(70);
+    }
+
+    @Test
+    void runEndsWhenADiskOfItsGroupIsSlow() {
+        DiskId slow = EIGHT.pg(written(5000, SMALL).getLast()).orElseThrow().slots().getFirst().current();
+        health.slowToWrite.add(slow);
+        assertThat(choose(EIGHT).pg().names(slow)).isFalse();
+    }
+
+    @Test
+    void runEndsWhenItsBlobsPileUp() {
+        List<PgId> _ = written(5000, SMALL);
+        assertThat(IntStream.range(0, 64).mapToObj(_ -> choose(EIGHT).pg().id()).distinct()).hasSizeGreaterThan(3);
+    }
 
     @Test
     void takesAGroupWithoutTheSlowDiskWhereThereIsOne() {
@@ -96,7 +134,7 @@ class PgChooserTest {
         ClusterMap map = TestCluster.map(6, 1, CodingScheme.RS_4_2).withDisks(disk -> disk.id().low() < 3
                 ? disk.withState(DiskState.AWAY)
                 : disk);
-        assertThat(new PgChooser(RandomSource.seeded(1)).choose(map, health, _ -> true)).isEmpty();
+        assertThat(new PgChooser(RandomSource.seeded(1)).choose(map, health, SMALL, _ -> true)).isEmpty();
     }
 
     @Test

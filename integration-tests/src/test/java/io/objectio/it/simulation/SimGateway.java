@@ -214,7 +214,9 @@ final class SimGateway implements WriteDriver.Surroundings, MetaClient {
     public InstanceId nextInstance() { return new InstanceId(0x51, ++counter); }
 
     @Override
-    public Optional<PgChooser.Choice> choose(ClusterMap in, Predicate<PgRow> allowed) { return chooser.choose(in, osds, allowed); }
+    public Optional<PgChooser.Choice> choose(ClusterMap in, long blobBytes, Predicate<PgRow> allowed) {
+        return chooser.choose(in, osds, blobBytes, allowed);
+    }
 
     @Override
     public ClusterMap refreshMap(Duration deadline) {

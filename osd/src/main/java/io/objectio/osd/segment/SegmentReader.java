@@ -4,7 +4,6 @@ import io.objectio.common.buffer.Bytes;
 import io.objectio.common.checksum.Crc;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.ShardId;
-import io.objectio.osd.disk.DiskFile;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.index.IndexEntry;
 import java.nio.ByteBuffer;
@@ -26,6 +25,12 @@ public final class SegmentReader {
         record Gone() implements Result {}
     }
 
+    /** Blocks of a segment that were read. */
+    public interface Blocks {
+        /** Checks the head of a small shard's record among them; not its data. */
+        Result head(ShardId shard, IndexEntry entry);
+    }
+
     private final SegmentSet segments;
 
     public SegmentReader(SegmentSet segments) { this.segments = segments; }
@@ -36,14 +41,14 @@ public final class SegmentReader {
         return RecordHeader.BYTES + 4 * granules + entry.manifestLength();
     }
 
-    /** Where the record begins within the first of the blocks that it touches. */
-    public static int inBlock(IndexEntry entry) {
-        return (int) (entry.offset() % GroupHeader.ALIGNMENT);
+    /** Where the first block of the record begins in its segment. */
+    public static long blocksFrom(IndexEntry entry) {
+        return entry.offset() - entry.offset() % GroupHeader.ALIGNMENT;
     }
 
-    /** Bytes of all blocks that the first length bytes of the record touch. */
-    public static int blockBytes(IndexEntry entry, int length) {
-        return GroupHeader.align(inBlock(entry) + length);
+    /** Bytes of all blocks that the record of a small shard touches. */
+    public static int blockBytes(IndexEntry entry) {
+        return GroupHeader.align((int) (entry.offset() - blocksFrom(entry) + headLength(entry) + entry.dataLength()));
     }
 
     /**
@@ -51,23 +56,7 @@ public final class SegmentReader {
      * checked here. target is filled from position 0.
      */
     public Result read(ShardId shard, IndexEntry entry, ByteBuffer target) throws DiskIoException {
-        return read(shard, entry, Segment::file, target, 0, target.limit());
-    }
-
-    /**
-     * The same for what nobody asks for again soon: past the page cache, where that can be done. blocks begins on a page, has {@link #blockBytes}, and the
-     * record is in it from {@link #inBlock} on.
-     */
-    public Result readOnce(ShardId shard, IndexEntry entry, ByteBuffer blocks, int length) throws DiskIoException {
-        return read(shard, entry, Segment::once, blocks, inBlock(entry), length);
-    }
-
-    private interface Way {
-        DiskFile file(Segment segment) throws DiskIoException;
-    }
-
-    /** skip: bytes of target before the record. */
-    private Result read(ShardId shard, IndexEntry entry, Way way, ByteBuffer target, int skip, int wanted) throws DiskIoException {
+        int wanted = target.limit();
         Optional<Segment> held = segments.hold(entry.segment());
         if (held.isEmpty()) {
             return segments.isKnown(entry.segment())
@@ -77,15 +66,38 @@ public final class SegmentReader {
         Segment segment = held.get();
         try {
             target.position(0);
-            int count = way.file(segment).read(target, entry.offset() - skip) - skip;
+            int count = segment.file().read(target, entry.offset());
             target.position(0);
             if (count < wanted) {
                 return new Result.Bad(
                         "segment " + entry.segment() + " ends after " + count + " of " + wanted + " bytes at " + entry.offset());
             }
-            return check(segment.seed(), shard, entry, skip == 0 ? target : target.slice(skip, wanted));
+            return check(segment.seed(), shard, entry, target);
         } finally {
             segment.letGo();
+        }
+    }
+
+    /**
+     * Fills target with the segment's blocks from there on, with one call to the disk and past the page cache where that can be done: for what nobody asks
+     * for again soon. target begins on a page. Empty if the segment is gone or its headers are bad.
+     */
+    public Optional<Blocks> readOnce(long segment, long from, ByteBuffer target) throws DiskIoException {
+        Optional<Segment> held = segments.hold(segment);
+        if (held.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            int count = held.get().once().read(target, from);
+            PlaceSeed seed = held.get().seed();
+            return Optional.of((shard, entry) -> {
+                int at = (int) (entry.offset() - from);
+                return at + headLength(entry) + entry.dataLength() > count
+                        ? new Result.Bad("segment " + segment + " ends at " + (from + count))
+                        : check(seed, shard, entry, target.slice(at, count - at));
+            });
+        } finally {
+            held.get().letGo();
         }
     }
 

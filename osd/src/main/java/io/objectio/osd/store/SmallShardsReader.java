@@ -1,6 +1,7 @@
 package io.objectio.osd.store;
 
 import io.objectio.common.checksum.Crc;
+import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.index.IndexEntry;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads many small shards in one go, in the order in which they lie on the disk, the blocks of their records one behind another into one buffer.
+ * Records whose blocks touch each other are one read of the disk.
  *
  * <pre>
  * buffer:   .. head data ... | . head data .. | ...       parts say where each shard's data is
@@ -37,9 +39,13 @@ final class SmallShardsReader {
     private static final int MAX_BYTES = 512 << 10;
 
     private record Wanted(int number, ShardId shard, IndexEntry entry) {
-        int recordBytes() { return SegmentReader.headLength(entry) + (int) entry.dataLength(); }
+        long from() { return SegmentReader.blocksFrom(entry); }
 
-        int blockBytes() { return SegmentReader.blockBytes(entry, recordBytes()); }
+        int blockBytes() { return SegmentReader.blockBytes(entry); }
+
+        boolean follows(Wanted before) {
+            return entry.segment() == before.entry.segment() && from() <= before.from() + before.blockBytes();
+        }
     }
 
     private final ShardTable table;
@@ -87,9 +93,12 @@ final class SmallShardsReader {
         boolean handedOver = false;
         try {
             int at = 0;
-            for (Wanted one : wanted) {
-                parts.set(one.number(), read(one, taken.buffer().slice(at, one.blockBytes()), at));
-                at += one.blockBytes();
+            int first = 0;
+            for (int end = 1; end <= wanted.size(); end++) {
+                if (end == wanted.size() || !wanted.get(end).follows(wanted.get(end - 1))) {
+                    at += readRun(wanted.subList(first, end), taken.buffer(), at, parts);
+                    first = end;
+                }
             }
             handedOver = true;
             return new ShardsRead(parts, taken.payload(0, at));
@@ -100,25 +109,32 @@ final class SmallShardsReader {
         }
     }
 
-    private Optional<ShardsRead.Part> read(Wanted one, ByteBuffer blocks, int at) {
+    /** Reads neighbours into the buffer from at on and sets the parts of the intact ones; how many bytes of it that took. */
+    private int readRun(List<Wanted> run, ByteBuffer buffer, int at, List<Optional<ShardsRead.Part>> parts) {
+        long from = run.getFirst().from();
+        int bytes = (int) (run.getLast().from() - from) + run.getLast().blockBytes();
         try {
-            if (!(segments.readOnce(one.shard(), one.entry(), blocks,
-                    one.recordBytes()) instanceof SegmentReader.Result.Good(SegmentReader.Head head))) {
-                return Optional.empty();
-            }
-            int dataAt = SegmentReader.inBlock(one.entry()) + SegmentReader.headLength(one.entry());
-            int length = (int) one.entry().dataLength();
-            int[] actual = Crc.granules(one.shard(), 0, blocks.slice(dataAt, length));
-            for (int i = 0; i < actual.length; i++) {
-                if (actual[i] != head.granuleCrcs().get(i)) {
-                    return Optional.empty();
+            Optional<SegmentReader.Blocks> blocks = segments.readOnce(run.getFirst().entry().segment(), from, buffer.slice(at, bytes));
+            if (blocks.isPresent()) {
+                for (Wanted one : run) {
+                    parts.set(one.number(), intact(one, blocks.get(), buffer, at + (int) (one.entry().offset() - from)));
                 }
             }
-            return Optional.of(new ShardsRead.Part(at + dataAt, length, one.entry().shardCrc(), head.granuleCrcs(), head.manifest()));
         } catch (DiskIoException e) {
-            log.debug("shard is left to be read alone shard={}", one.shard(), e);
+            log.debug("shards are left to be read alone first={} count={}", run.getFirst().shard(), run.size(), e);
+        }
+        return bytes;
+    }
+
+    private static Optional<ShardsRead.Part> intact(Wanted one, SegmentReader.Blocks blocks, ByteBuffer buffer, int recordAt) {
+        if (!(blocks.head(one.shard(), one.entry()) instanceof SegmentReader.Result.Good(SegmentReader.Head head))) {
             return Optional.empty();
         }
+        int dataAt = recordAt + SegmentReader.headLength(one.entry());
+        int length = (int) one.entry().dataLength();
+        return head.granuleCrcs().equals(CrcList.of(Crc.granules(one.shard(), 0, buffer.slice(dataAt, length))))
+                ? Optional.of(new ShardsRead.Part(dataAt, length, one.entry().shardCrc(), head.granuleCrcs(), head.manifest()))
+                : Optional.empty();
     }
 
     /** Those that the index has no row of. */

@@ -12,6 +12,7 @@ import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import io.objectio.osd.disk.CachedFile;
+import io.objectio.osd.disk.DiskFile;
 import io.objectio.osd.disk.DiskFormatter;
 import io.objectio.osd.disk.DiskIo;
 import io.objectio.osd.disk.DiskRefused;
@@ -53,6 +54,7 @@ class CachedReadsTest {
     private final AtomicLong nanos = new AtomicLong();
     /** How each file was opened. */
     private final Queue<DiskIo.Mode> opened = new ConcurrentLinkedQueue<>();
+    private final AtomicLong readsPastTheCache = new AtomicLong();
     private final SwitchedDiskIo files = new SwitchedDiskIo(watched(new FileDiskIo()));
     private final IndexMemory indexMemory = new IndexMemory(8 << 20);
     private final ReadMemory memory = new ReadMemory(12L << 20);
@@ -101,11 +103,22 @@ class CachedReadsTest {
                 opened.add((DiskIo.Mode) arguments[1]);
             }
             try {
-                return method.invoke(io, arguments);
+                Object result = method.invoke(io, arguments);
+                return result instanceof DiskFile file && arguments[1] == DiskIo.Mode.READ_ONCE ? counted(file) : result;
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }
         });
+    }
+
+    private DiskFile counted(DiskFile file) {
+        return (DiskFile) Proxy.newProxyInstance(DiskFile.class.getClassLoader(), new Class<?>[]{DiskFile.class},
+                (_, method, arguments) -> {
+                    if (method.getName().equals("read")) {
+                        readsPastTheCache.incrementAndGet();
+                    }
+                    return method.invoke(file, arguments);
+                });
     }
 
     private Path file() throws IOException { return Trees.files(root.resolve("large")).getFirst(); }
@@ -170,12 +183,15 @@ class CachedReadsTest {
 
     /** They are read past the page cache in whole blocks, and begin and end anywhere in them. */
     @Test
-    void smallShardsAreReadTogetherWhereverTheyLie() {
-        List<ShardId> small = LongStream.rangeClosed(10, 16).mapToObj(Shards::id).toList();
-        small.forEach(shard -> assertThat(store.put(Shards.put(shard, smallBytes(shard))).join()).isInstanceOf(WriteResult.Stored.class));
+    void smallShardsThatAreNeighboursAreOneRead() {
+        LongStream.rangeClosed(10, 16).mapToObj(Shards::id).map(shard -> store.put(Shards.put(shard, smallBytes(shard)))).toList()
+                .forEach(put -> assertThat(put.join()).isInstanceOf(WriteResult.Stored.class));
+        List<ShardId> small = LongStream.of(15, 10, 16, 12, 11, 14).mapToObj(Shards::id).toList();
+        readsPastTheCache.set(0);
         opened.clear();
         ShardsRead read = store.readSmall(small).join();
         assertThat(opened).containsOnly(DiskIo.Mode.READ_ONCE).hasSize(1);
+        assertThat(readsPastTheCache).as("those before 13, and those behind it").hasValue(2);
         for (int i = 0; i < small.size(); i++) {
             ShardsRead.Part part = read.parts().get(i).orElseThrow();
             assertThat(read.bytes().bytes().slice(part.at(), part.length())).isEqualTo(smallBytes(small.get(i)));

@@ -1,5 +1,6 @@
 package io.objectio.repair.plan;
 
+import io.objectio.common.checksum.Crc;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -29,7 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Plans one blob by a map and its group's row.
+ * Plans one blob by a map and its group's row. One thread.
  *
  * <pre>
  * the shard                                          is made on
@@ -44,6 +45,13 @@ import java.util.stream.Stream;
  * for at their homes: the word that one was lost may have come late, after it was made anew.
  */
 public final class RepairPlanner {
+    /** Small blobs lie in runs on the disks, and so many in a row are read from the same ones. */
+    private static final int SAME_SOURCES = 128;
+
+    /** All that the plan of a blob without exceptions depends on; settled: a bit for each slot whose cursor has passed it. */
+    private record Likeness(int firstSource, long settled, boolean advance) {}
+
+    private final Map<Likeness, BlobPlan> usual = new HashMap<>();
     private final ClusterMap map;
     private final PgRow group;
 
@@ -54,6 +62,23 @@ public final class RepairPlanner {
 
     /** doubted: shards that were read where they should be and are not good there. advance: are moving slots to be served too? */
     public BlobPlan plan(RepairBlob blob, Set<Integer> doubted, boolean advance) {
+        if (!doubted.isEmpty() || !blob.row().exceptions().isEmpty()) {
+            return planAnew(blob, doubted, advance);
+        }
+        long settled = 0;
+        for (Slot slot : group.slots()) {
+            settled = settled << 1 | (slot.settled(blob.row().blob()) ? 1 : 0);
+        }
+        BlobPlan like = usual.computeIfAbsent(new Likeness(firstSource(blob), settled, advance), _ -> planAnew(blob, doubted, advance));
+        return new BlobPlan(blob, like.sources(), like.away(), like.targets(), like.stuck());
+    }
+
+    private int firstSource(RepairBlob blob) {
+        boolean small = blob.row().length() <= (long) group.scheme().k() * Crc.GRANULE_BYTES;
+        return Math.floorMod(blob.row().blob().counter() / (small ? SAME_SOURCES : 1), group.slots().size());
+    }
+
+    private BlobPlan planAnew(RepairBlob blob, Set<Integer> doubted, boolean advance) {
         List<Target> targets = new ArrayList<>();
         List<Stuck> stuck = new ArrayList<>();
         Set<DiskId> taken = holders(blob);
@@ -122,7 +147,7 @@ public final class RepairPlanner {
     private List<Place> sources(RepairBlob blob, Set<Integer> doubted) {
         List<Place> sources = new ArrayList<>();
         int shards = group.slots().size();
-        int start = (int) Math.floorMod(blob.row().blob().counter(), (long) shards);
+        int start = firstSource(blob);
         for (int i = 0; i < shards; i++) {
             int index = (start + i) % shards;
             Optional<ShardException> exception = exception(blob, index);

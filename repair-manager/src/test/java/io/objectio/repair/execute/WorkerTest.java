@@ -211,8 +211,8 @@ class WorkerTest {
         assertThat(cluster.lacking()).isEmpty();
         assertThat(cluster.ended.getFirst().shards()).containsExactly(
                 new RepairReport.Shard(PG, blob(4), 0, List.of(), Optional.of(disk(1)), "", false),
-                new RepairReport.Shard(PG, blob(4), 1, List.of(0, 2, 4, 5), Optional.of(disk(2)), "", false),
-                new RepairReport.Shard(PG, blob(5), 2, List.of(0, 1, 3, 5), Optional.of(disk(3)), "", false));
+                new RepairReport.Shard(PG, blob(4), 1, List.of(0, 2, 3, 4), Optional.of(disk(2)), "", false),
+                new RepairReport.Shard(PG, blob(5), 2, List.of(0, 1, 3, 4), Optional.of(disk(3)), "", false));
     }
 
     @Test

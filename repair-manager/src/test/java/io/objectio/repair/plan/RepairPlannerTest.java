@@ -81,6 +81,18 @@ class RepairPlannerTest {
     private static List<Integer> sources(BlobPlan plan) { return plan.sources().stream().map(Place::index).toList(); }
 
     @Test
+    void planDoesNotDependOnWhatWasPlannedBefore() {
+        slots.set(2, new Slot(disk(7), Optional.of(disk(3)), Optional.of(id(10))));
+        slots.set(4, new Slot(disk(8), Optional.of(disk(5)), Optional.of(id(200))));
+        RepairPlanner used = planner();
+        for (int i = 1; i < 400; i++) {
+            RepairBlob blob = i % 7 == 0 ? blob(i, missing(1)) : blob(i);
+            Set<Integer> doubted = i % 5 == 0 ? Set.of(0) : Set.of();
+            assertThat(used.plan(blob, doubted, i % 3 > 0)).isEqualTo(planner().plan(blob, doubted, i % 3 > 0));
+        }
+    }
+
+    @Test
     void movingSlotIsServedBeforeItsCursorAndNotBehindIt() {
         states.put(3, DiskState.FAILED);
         slots.set(2, new Slot(disk(7), Optional.of(disk(3)), Optional.of(id(10))));
@@ -119,9 +131,12 @@ class RepairPlannerTest {
     }
 
     @Test
-    void blobsOfAGroupBeginAtDifferentSources() {
+    void largeBlobsAndRunsOfSmallOnesBeginAtDifferentSources() {
         assertThat(sources(planner().plan(blob(6), Set.of(), false))).startsWith(0);
-        assertThat(sources(planner().plan(blob(8), Set.of(), false))).startsWith(2);
+        assertThat(sources(planner().plan(blob(8), Set.of(), false))).startsWith(0);
+        assertThat(sources(planner().plan(blob(300), Set.of(), false))).startsWith(2);
+        BlobRow large = new BlobRow(PG, Epoch.of(1, 4), id(8), 8 << 20, 1, CrcList.of(1, 2, 3, 4, 5, 6), List.of());
+        assertThat(sources(planner().plan(new RepairBlob(large, 1), Set.of(), false))).startsWith(2);
     }
 
     @Test

@@ -1,0 +1,32 @@
+package io.objectio.gateway.write;
+
+import io.objectio.common.id.PgId;
+import java.util.Optional;
+
+/**
+ * Keeps small blobs that follow each other in one placement group. Their shards are neighbours in the logs then, and a rebuild, which goes group by group,
+ * reads many with one request to the disk (decision 0011). Any thread; a race makes a run a little longer or shorter.
+ */
+final class GroupRun {
+    /** Up to this length a blob of 4+2 has shards that are rebuilt many at a time. */
+    static final long MAX_BLOB_BYTES = 256 << 10;
+    /** As many as one call of a rebuild has. */
+    private static final int MAX_BLOBS = 64;
+    /** A run is at most one part in so many of the blobs before it: a few objects are spread over all disks, too. */
+    private static final int SHARE = 64;
+
+    private Optional<PgId> group = Optional.empty();
+    private long blobs;
+    private long endsAt;
+
+    /** Counts a blob; the group of the run, unless that has its length. */
+    synchronized Optional<PgId> next() {
+        return ++blobs < endsAt ? group : Optional.empty();
+    }
+
+    /** The blob that was counted last is the first of a run. */
+    synchronized void begin(PgId in) {
+        group = Optional.of(in);
+        endsAt = blobs + Math.min(MAX_BLOBS, blobs / SHARE);
+    }
+}
