@@ -10,13 +10,16 @@ import io.objectio.meta.command.RepairSettingsCodec;
 import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowCursor;
 import io.objectio.meta.store.Rows;
+import io.objectio.protocol.meta.MetaResponse.BlobRow;
 import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.meta.MetaResponse.RepairBlobs;
 import io.objectio.protocol.meta.Mutation.SlotAdvanced;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.wire.FieldReader;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What repair managers read of blobs, and the row of what operators said of repair. */
@@ -59,7 +62,7 @@ final class RepairCatalog {
     Optional<RepairBlobs> named(PgId pg, List<BlobId> blobs) {
         return map.pg(pg).map(group -> new RepairBlobs(group,
                 blobs.stream().limit(MAX_BLOBS).flatMap(blob -> BlobCatalog.find(rows, pg, blob).filter(RepairCatalog::kept)
-                        .map(record -> blob(pg, blob, record)).stream()).toList(),
+                        .map(record -> blob(group, blob, record, true)).stream()).toList(),
                 Optional.empty(), false, LostCatalog.last(rows)));
     }
 
@@ -83,7 +86,7 @@ final class RepairCatalog {
     }
 
     private RepairBlobs all(PgRow group, Optional<BlobId> after, int limit) {
-        List<RepairBlob> page = new ArrayList<>();
+        Map<BlobId, BlobRecord> page = new LinkedHashMap<>();
         byte[] prefix = Keys.pg(group.id());
         byte[] from = after.map(blob -> Keys.next(Keys.blob(group.id(), blob))).orElse(prefix);
         Optional<BlobId> last = Optional.empty();
@@ -92,11 +95,14 @@ final class RepairCatalog {
                 BlobId blob = KeyReader.at(cursor.key(), prefix.length).blob();
                 BlobRecord record = BlobRecord.of(cursor.value());
                 if (kept(record)) {
-                    page.add(blob(group.id(), blob, record));
+                    page.put(blob, record);
                 }
                 last = Optional.of(blob);
             }
-            return new RepairBlobs(group, page, last, cursor.valid(), LostCatalog.last(rows));
+            boolean excepted = last.isPresent() && BlobCatalog.anyRowOf(rows, Family.EXCEPTIONS, group.id(), after, last.get());
+            List<RepairBlob> blobs = new ArrayList<>(page.size());
+            page.forEach((blob, record) -> blobs.add(blob(group, blob, record, excepted)));
+            return new RepairBlobs(group, blobs, last, cursor.valid(), LostCatalog.last(rows));
         }
     }
 
@@ -116,7 +122,7 @@ final class RepairCatalog {
                     return new RepairBlobs(group, page, last, true, LostCatalog.last(rows));
                 }
                 last = Optional.of(blob);
-                BlobCatalog.find(rows, group.id(), blob).filter(RepairCatalog::kept).map(record -> blob(group.id(), blob, record))
+                BlobCatalog.find(rows, group.id(), blob).filter(RepairCatalog::kept).map(record -> blob(group, blob, record, true))
                         .filter(row -> gone(group, row) >= gone).ifPresent(page::add);
             }
         }
@@ -128,8 +134,9 @@ final class RepairCatalog {
         return Integer.bitCount(Slots.of(group, blob.row().blob(), blob.row().exceptions()).gone(map, group));
     }
 
-    private RepairBlob blob(PgId pg, BlobId blob, BlobRecord record) {
-        return new RepairBlob(new ObjectReader(rows).blobRow(pg, blob, record), BlobOwners.known(rows, blob, record));
+    private RepairBlob blob(PgRow group, BlobId blob, BlobRecord record, boolean mayHaveExceptions) {
+        return new RepairBlob(new BlobRow(group.id(), group.epoch(), blob, record.length(), record.plainCrc(), record.shardCrcs(),
+                mayHaveExceptions ? BlobCatalog.exceptions(rows, group.id(), blob) : List.of()), BlobOwners.known(rows, blob, record));
     }
 
     private static boolean kept(BlobRecord record) { return record.life() != BlobRecord.Life.CONDEMNED; }

@@ -131,6 +131,9 @@ final class SlotMoves {
         LossChanges losses = new LossChanges();
         byte[] all = Keys.pg(pg.id());
         byte[] from = command.from().map(blob -> Keys.next(Keys.blob(pg.id(), blob))).orElse(all);
+        boolean excepted = BlobCatalog.anyRowOf(rows, Family.EXCEPTIONS, pg.id(), command.from(), command.to());
+        boolean marked = BlobCatalog.anyRowOf(rows, Family.CONDEMNED, pg.id(), command.from(), command.to());
+        Advance advance = new Advance(command, pg, after, excepted, marked);
         int walked = 0;
         try (RowCursor cursor = rows.cursor(Family.BLOBS, from, Keys.next(Keys.blob(pg.id(), command.to())))) {
             for (; cursor.valid(); cursor.next()) {
@@ -139,7 +142,7 @@ final class SlotMoves {
                 BlobId blob = KeyReader.at(cursor.key(), all.length).blob();
                 BlobRecord record = BlobRecord.of(cursor.value());
                 if (record.life() != BlobRecord.Life.CONDEMNED) {
-                    pass(rows, losses, pg, after, command, blob, record, placed.contains(blob));
+                    pass(rows, losses, advance, blob, record, placed.contains(blob));
                 }
             }
         }
@@ -148,10 +151,16 @@ final class SlotMoves {
         return new MutationAnswer.Done();
     }
 
+    /** excepted, marked: whether any of the blobs that it passes has an exception, or a condemned copy. */
+    private record Advance(SlotAdvanced command, PgRow before, PgRow after, boolean excepted, boolean marked) {}
+
     /** The cursor goes over a blob. One that has an exception row keeps it; one that is not on the target gets one. */
-    private static void pass(RowBatch rows, LossChanges losses, PgRow before, PgRow after, SlotAdvanced command, BlobId blob,
+    private static void pass(RowBatch rows, LossChanges losses, Advance advance, BlobId blob,
             BlobRecord record, boolean placed) {
-        List<ShardException> exceptions = BlobCatalog.exceptions(rows, before.id(), blob);
+        SlotAdvanced command = advance.command();
+        PgRow before = advance.before();
+        PgRow after = advance.after();
+        List<ShardException> exceptions = advance.excepted() ? BlobCatalog.exceptions(rows, before.id(), blob) : List.of();
         if (ShardHomes.of(exceptions, command.slot()).isPresent()) {
             return;
         }
@@ -159,7 +168,7 @@ final class SlotMoves {
         Slots was = Slots.of(before, blob, exceptions);
         if (placed && !LostCatalog.lostSince(rows, shard, command.target(), command.incarnation(), command.lossesSeen())
                 && !ShardHomes.holdsAnother(before, exceptions, shard, command.target())
-                && CondemnedCatalog.reclaimed(rows, shard, command.target())) {
+                && (!advance.marked() || CondemnedCatalog.reclaimed(rows, shard, command.target()))) {
             BlobCatalog.recount(rows, losses, before.id(), blob, record, was, Slots.of(after, blob, exceptions));
             return;
         }
