@@ -8,6 +8,7 @@ import io.objectio.common.checksum.Crc;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.checksum.CrcSum;
 import io.objectio.common.id.ShardId;
+import io.objectio.osd.store.DiskStore;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Reason;
@@ -328,6 +329,7 @@ final class BlobRebuild {
     }
 
     private void finish() throws InterruptedException {
+        memory.onlyWrites(open.size() * (shardLength < DiskStore.LARGE_SHARD_BYTES ? shardLength : PIECE_BYTES));
         Bytes manifest = wanted().stream().anyMatch(index -> index <= blob.scheme().m()) ? manifest() : Bytes.empty();
         for (Map.Entry<ShardTarget, ShardTarget.Found> entry : List.copyOf(open.entrySet())) {
             ShardTarget target = entry.getKey();

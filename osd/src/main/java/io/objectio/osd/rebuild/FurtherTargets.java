@@ -33,12 +33,13 @@ final class FurtherTargets implements AutoCloseable {
     FurtherTargets(Calls calls) { this.calls = calls; }
 
     /** Which of the shards that go elsewhere are not there yet, for certain: a call to each disk. */
-    Set<ShardId> missing(List<RebuildBlob> blobs) throws InterruptedException {
+    Set<ShardId> missing(List<SmallBlob> blobs) throws InterruptedException {
         Map<Place, List<ShardId>> byDisk = new LinkedHashMap<>();
-        for (RebuildBlob blob : blobs) {
-            blob.targets().stream().skip(1).forEach(place -> byDisk
-                    .computeIfAbsent(new Place(0, place.disk(), place.address()), _ -> new ArrayList<>())
-                    .add(new ShardId(blob.pg(), blob.blob(), place.index())));
+        for (SmallBlob blob : blobs) {
+            List<Place> targets = blob.asked().targets();
+            for (Place place : targets.subList(1, targets.size())) {
+                byDisk.computeIfAbsent(new Place(0, place.disk(), place.address()), _ -> new ArrayList<>()).add(blob.shard(place));
+            }
         }
         Set<ShardId> missing = new HashSet<>();
         for (Map.Entry<Place, List<ShardId>> disk : byDisk.entrySet()) {

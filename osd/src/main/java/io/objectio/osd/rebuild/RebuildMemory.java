@@ -30,11 +30,11 @@ public final class RebuildMemory {
     }
 
     /**
-     * 24 MiB: four large shards at once, or hundreds of small ones. What is read counts too, though others hold it. Three more at a time than there are
+     * 32 MiB: five large shards at once, or hundreds of small ones. What is read counts too, though others hold it. Three more at a time than there are
      * processors: while some wait for their disks, others compute. With one more, two cores made 122 to 170 MiB a second of a lost disk, with three 191 to
      * 203, and clients waited no longer.
      */
-    public static RebuildMemory standard(int processors) { return new RebuildMemory(24 << 20, processors + 3); }
+    public static RebuildMemory standard(int processors) { return new RebuildMemory(32 << 20, processors + 3); }
 
     /** Bytes that rebuilds have been given; zero when none runs. */
     public long inUse() {
@@ -70,7 +70,8 @@ public final class RebuildMemory {
 
     /** Memory of one rebuild; buffers that are still on their way when it ends find back by themselves. */
     final class Lease implements AutoCloseable {
-        private final int held;
+        private int held;
+        private boolean working = true;
 
         Lease(int held) { this.held = held; }
 
@@ -86,10 +87,18 @@ public final class RebuildMemory {
 
         void give(ByteBuffer buffer) { region.give(buffer); }
 
-        @Override
-        public void close() {
-            free.release(held);
-            places.release();
+        /** Nothing more is read or computed: the place and all but keptBytes go to the next rebuild, while this one waits for its syncs. */
+        void onlyWrites(long keptBytes) {
+            int kept = (int) Math.min(held, Math.ceilDiv(keptBytes, (long) UNIT));
+            free.release(held - kept);
+            held = kept;
+            if (working) {
+                working = false;
+                places.release();
+            }
         }
+
+        @Override
+        public void close() { onlyWrites(0); }
     }
 }

@@ -20,7 +20,6 @@ import io.objectio.protocol.osd.RebuildResult.TargetResult;
 import io.objectio.protocol.rpc.Rpc;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,9 +52,9 @@ public final class Rebuilds implements Rebuilder {
      * worked.
      */
     private static final int SMALL_THREADS = 4;
-    /** Blobs made together: three calls or so to each source, one group for the log. */
-    private static final int SMALL_AT_ONCE = 48;
-    private static final long SMALL_BYTES_AT_ONCE = 1 << 20;
+    /** Blobs made together: one group for the log, or two. */
+    private static final int SMALL_AT_ONCE = 64;
+    private static final long SMALL_BYTES_AT_ONCE = 4 << 20;
     private static final long KEEP_ALIVE_SECONDS = 10;
     private static final long MAX_BLOB_BYTES = 64L << 20;
     private static final Duration CALL_DEADLINE = Duration.ofSeconds(10);
@@ -186,44 +185,45 @@ public final class Rebuilds implements Rebuilder {
     /** Small blobs of one scheme; those that do not come to their end so easily go on alone. */
     private void together(DiskStore store, List<Asked> some) {
         small.execute(() -> {
-            Map<RebuildBlob, SmallBlobs.Done> done = new HashMap<>();
+            List<SmallBlob> blobs = some.stream().map(asked -> new SmallBlob(asked.blob(), (int) shardLength(asked.blob()))).toList();
             try {
-                done.putAll(smallOnes(store, some.stream().map(Asked::blob).toList()));
+                smallOnes(store, blobs);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException | Error e) {
                 log.error("small blobs could not be rebuilt together, each is tried alone", e);
             }
-            for (Asked asked : some) {
-                SmallBlobs.Done how = done.getOrDefault(asked.blob(), new SmallBlobs.Done(0, Optional.empty()));
+            for (int i = 0; i < some.size(); i++) {
+                Asked asked = some.get(i);
+                SmallBlob how = blobs.get(i);
                 how.result().ifPresentOrElse(asked.result()::complete, () -> alone(store, asked, how.bytesRead()));
             }
         });
     }
 
-    private Map<RebuildBlob, SmallBlobs.Done> smallOnes(DiskStore store, List<RebuildBlob> blobs) throws InterruptedException {
+    private void smallOnes(DiskStore store, List<SmallBlob> blobs) throws InterruptedException {
         CompletableFuture<Void> end = new CompletableFuture<>();
         List<Key> turns = new ArrayList<>();
-        List<RebuildBlob> free = new ArrayList<>();
+        List<SmallBlob> free = new ArrayList<>();
         try {
-            for (RebuildBlob blob : blobs) {
+            for (SmallBlob one : blobs) {
+                RebuildBlob blob = one.asked();
                 Key key = new Key(blob.pg(), blob.blob());
                 // What is being made or may not be written is found out alone.
                 if (fence.check(blob.pg(), blob.pgEpoch()).isEmpty() && running.putIfAbsent(key, end) == null) {
                     turns.add(key);
-                    free.add(blob);
+                    free.add(one);
                 }
             }
             if (free.isEmpty()) {
-                return Map.of();
+                return;
             }
-            CodingScheme scheme = free.getFirst().scheme();
-            long bytes = free.stream().mapToLong(blob -> need(blob, shardLength(blob))).sum();
+            CodingScheme scheme = free.getFirst().asked().scheme();
+            long bytes = (long) scheme.k() * OsdRequest.MAX_READ_BYTES + SmallBlobs.madeBytes(free);
             try (RebuildMemory.Lease lease = memory.lease(bytes, MEMORY_PATIENCE)) {
-                return new SmallBlobs(store, codecs.apply(scheme.k(), scheme.m()), calls, lease, Rebuilds::shardLength).run(free);
+                new SmallBlobs(store, codecs.apply(scheme.k(), scheme.m()), calls, lease).run(free);
             } catch (TimeoutException e) {
                 log.debug("small blobs are tried alone", e);
-                return Map.of();
             }
         } finally {
             turns.forEach(key -> running.remove(key, end));
@@ -301,10 +301,7 @@ public final class Rebuilds implements Rebuilder {
         long bytes = 0;
         for (RebuildBlob blob : request.blobs()) {
             int shards = blob.scheme().shardCount();
-            boolean indexes = blob.targets().stream().allMatch(place -> place.index() < shards)
-                    && blob.sources().stream().allMatch(place -> place.index() < shards)
-                    && blob.targets().stream().mapToInt(RebuildBlob.Place::index).distinct().count() == blob.targets().size();
-            if (blob.blobLength() < 1 || blob.blobLength() > MAX_BLOB_BYTES || blob.shardCrcs().size() != shards || !indexes) {
+            if (blob.blobLength() < 1 || blob.blobLength() > MAX_BLOB_BYTES || blob.shardCrcs().size() != shards || !indexesFit(blob)) {
                 return bad("blob " + blob.blob() + " of " + blob.blobLength() + " bytes with " + blob.shardCrcs().size()
                         + " CRCs is no blob of " + blob.scheme());
             }
@@ -316,6 +313,23 @@ public final class Rebuilds implements Rebuilder {
         return bytes > OsdRequest.MAX_REBUILD_BYTES
                 ? bad("RebuildShards makes at most " + OsdRequest.MAX_REBUILD_BYTES + " bytes of shards, not " + bytes)
                 : Optional.empty();
+    }
+
+    /** All are of the scheme, and no target's is there twice. */
+    private static boolean indexesFit(RebuildBlob blob) {
+        boolean[] wanted = new boolean[blob.scheme().shardCount()];
+        for (RebuildBlob.Place target : blob.targets()) {
+            if (target.index() < 0 || target.index() >= wanted.length || wanted[target.index()]) {
+                return false;
+            }
+            wanted[target.index()] = true;
+        }
+        for (RebuildBlob.Place source : blob.sources()) {
+            if (source.index() < 0 || source.index() >= wanted.length) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static Optional<OsdResponse> bad(String message) { return Optional.of(new Refused(Reason.BAD_REQUEST, message)); }

@@ -2,53 +2,64 @@ package io.objectio.osd.rebuild;
 
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.checksum.CrcList;
-import io.objectio.common.id.ShardId;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.ShardPart;
-import io.objectio.protocol.osd.RebuildBlob;
 import io.objectio.protocol.osd.RebuildBlob.Place;
 import io.objectio.protocol.rpc.Message;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.ToLongFunction;
 
-/** Small shards of many blobs, read with as few calls as hold them; all calls are under way at once. Holds their memory until closed. One thread. */
+/** Small shards of many blobs, read with one call to each source; all calls are under way at once. Holds their memory until closed. One thread. */
 final class SmallReads implements AutoCloseable {
     /** What an answer has room for. */
     private static final long CALL_BYTES = OsdRequest.MAX_READ_BYTES;
     /** A shard takes the blocks of the disk that it touches, with its head. */
     private static final long BLOCKS_MORE_BYTES = 8 << 10;
 
-    /** What came of a shard; the bytes are valid until the reads are closed. checked: they have their granules' CRCs. */
-    record Shard(ByteBuffer bytes, boolean checked, int shardCrc, CrcList granuleCrcs, Bytes manifest) {}
+    private record Call(Place place, List<SmallBlob> blobs) {
 
-    private record Key(ShardId shard, Place place) {}
+        CompletableFuture<Message> begin(Calls calls) {
+            return calls.begin(place.address(),
+                    new OsdRequest.ReadShards(place.disk(), blobs.stream().map(blob -> blob.shard(place)).toList()));
+        }
+    }
 
-    private record Call(List<Key> keys, OsdRequest.ReadShards request, String address) {}
-
-    private final Map<Key, Shard> found = new HashMap<>();
     private final List<OsdResponse.ShardsData> answers = new ArrayList<>();
 
     private SmallReads() {}
 
-    /** Asks for everything and waits for it. What cannot be had is not found afterwards. */
-    static SmallReads of(Calls calls, Map<RebuildBlob, List<Place>> reading, ToLongFunction<RebuildBlob> shardLength)
+    /** As many blobs each as one answer of a source has room for. */
+    static List<List<SmallBlob>> portions(List<SmallBlob> blobs) {
+        List<List<SmallBlob>> portions = new ArrayList<>();
+        long room = 0;
+        for (SmallBlob blob : blobs) {
+            long bytes = blob.shardLength() + BLOCKS_MORE_BYTES;
+            if (room < bytes || portions.getLast().size() == OsdRequest.MAX_READ_SHARDS) {
+                portions.add(new ArrayList<>());
+                room = CALL_BYTES;
+            }
+            portions.getLast().add(blob);
+            room -= bytes;
+        }
+        return portions;
+    }
+
+    /** Asks the sources of one of the {@link #portions}, waits, and tells each blob what came. */
+    static SmallReads of(Calls calls, List<SmallBlob> blobs)
             throws InterruptedException {
         SmallReads reads = new SmallReads();
         boolean complete = false;
-        List<Call> asked = calls(reading, shardLength);
+        List<Call> asked = calls(blobs);
         List<CompletableFuture<Message>> running = new ArrayList<>(
-                asked.stream().map(call -> calls.begin(call.address(), call.request())).toList());
+                asked.stream().map(call -> call.begin(calls)).toList());
         try {
             for (Call call : asked) {
-                reads.take(call, calls.end(running.getFirst(), () -> calls.begin(call.address(), call.request())));
+                reads.take(call, calls.end(running.getFirst(), () -> call.begin(calls)));
                 running.removeFirst();
             }
             complete = true;
@@ -63,55 +74,37 @@ final class SmallReads implements AutoCloseable {
         }
     }
 
-    private static List<Call> calls(Map<RebuildBlob, List<Place>> reading, ToLongFunction<RebuildBlob> shardLength) {
-        Map<Place, List<Key>> open = new LinkedHashMap<>();
-        Map<Place, Long> bytes = new HashMap<>();
-        List<Call> calls = new ArrayList<>();
-        reading.forEach((blob, places) -> {
-            long length = shardLength.applyAsLong(blob) + BLOCKS_MORE_BYTES;
-            for (Place place : places) {
-                Place disk = new Place(0, place.disk(), place.address());
-                List<Key> keys = open.computeIfAbsent(disk, _ -> new ArrayList<>());
-                if (!keys.isEmpty() && (keys.size() >= OsdRequest.MAX_READ_SHARDS || bytes.getOrDefault(disk, 0L) + length > CALL_BYTES)) {
-                    calls.add(call(disk, keys));
-                    keys.clear();
-                    bytes.remove(disk);
-                }
-                keys.add(new Key(new ShardId(blob.pg(), blob.blob(), place.index()), place));
-                bytes.merge(disk, length, Long::sum);
+    private static List<Call> calls(List<SmallBlob> blobs) {
+        Map<Place, Call> calls = new LinkedHashMap<>();
+        for (SmallBlob blob : blobs) {
+            for (Place place : blob.sources()) {
+                calls.computeIfAbsent(place, source -> new Call(source, new ArrayList<>())).blobs().add(blob);
             }
-        });
-        open.forEach((disk, keys) -> calls.add(call(disk, keys)));
-        return calls;
-    }
-
-    private static Call call(Place disk, List<Key> keys) {
-        return new Call(List.copyOf(keys), new OsdRequest.ReadShards(disk.disk(), keys.stream().map(Key::shard).toList()), disk.address());
+        }
+        return List.copyOf(calls.values());
     }
 
     private void take(Call call, Calls.Answer answer) {
         if (!(answer instanceof Calls.Answer.Said(OsdResponse response))) {
             return;
         }
-        if (!(response instanceof OsdResponse.ShardsData data) || data.parts().size() != call.keys().size()) {
+        if (!(response instanceof OsdResponse.ShardsData data) || data.parts().size() != call.blobs.size()) {
             response.payload().release();
             return;
         }
         answers.add(data);
         ByteBuffer bytes = data.data().bytes();
-        for (int i = 0; i < call.keys().size(); i++) {
+        for (int i = 0; i < call.blobs.size(); i++) {
             if (data.parts().get(i) instanceof ShardPart.Found(int at, int length, int crc, CrcList granules, Bytes manifest)
                     && at >= 0 && length >= 0 && at <= bytes.limit() - length) {
-                found.put(call.keys().get(i), new Shard(bytes.slice(at, length), data.checkedHere(), crc, granules, manifest));
+                call.blobs.get(i).came(call.place,
+                        new SmallBlob.Shard(bytes.slice(at, length), data.checkedHere(), crc, granules, manifest));
             }
         }
     }
 
-    Optional<Shard> find(ShardId shard, Place place) { return Optional.ofNullable(found.get(new Key(shard, place))); }
-
     @Override
     public void close() {
-        found.clear();
         answers.forEach(answer -> answer.data().release());
         answers.clear();
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
  *
  * @param readThreads        platform threads that read; 4 keep an SSD busy, and a hung one costs a quarter
  * @param maxQueuedReads     reads that wait for them; more are answered Busy at once. 256 is 16 ms of an ordinary SSD
- * @param fileThreads        threads that write and sync files of large shards; 2, so that one syncs while the other writes
+ * @param fileThreads        threads that write and sync files of large shards; 8, so that writes go on during syncs, and syncs share a flush
  * @param maxQueuedCells     cells of large shards that wait in memory: 256 of 256 KiB are 64 MiB
  * @param maxOpenWrites      shards in the making at once, of all connections; 1,024 are more than a gateway has streams
  * @param reservePercent     of the file system that new shards may not use: room for compaction, tombstones and the index
@@ -26,7 +26,7 @@ import java.time.Duration;
 public record DiskStoreConfig(LogConfig log, int readThreads, int maxQueuedReads, int fileThreads, int maxQueuedCells, int maxOpenWrites,
         int reservePercent, long maxReserveBytes, FailureLimits failures, int checkpointRecords, long checkpointBytes,
         Duration checkpointInterval, int maxTableEntries, long compactionBytesPerSecond, int maxCachedHeads) {
-    public static final DiskStoreConfig DEFAULT = new DiskStoreConfig(LogConfig.DEFAULT, 4, 256, 2, 256, 1024, 5, 8L << 30,
+    public static final DiskStoreConfig DEFAULT = new DiskStoreConfig(LogConfig.DEFAULT, 4, 256, 8, 256, 1024, 5, 8L << 30,
             FailureLimits.DEFAULT, 100_000, 256L << 20, Duration.ofMinutes(5), 65_536, 48L << 20, 256);
 
     public DiskStoreConfig {

@@ -190,7 +190,7 @@ final class CheckRun implements TaskRun {
                     }
                 };
                 rebuilt += problem.isEmpty() ? 1 : 0;
-                report.add(new RepairReport.Shard(asked.pg(), asked.blob(), index, one == null ? List.of() : one.sources(),
+                report.add(new RepairReport.Shard(asked.pg(), asked.blob(), index, one == null ? List.of() : one.sources().get(),
                         Optional.of(target.get().place().disk()), problem,
                         outcome instanceof Outcome.Unrepairable(var _, var passing) && !passing));
             } else {

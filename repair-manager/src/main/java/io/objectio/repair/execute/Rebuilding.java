@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Has OSDs make the shards of some plans, in batches for each disk, as fast as the gate lets them through. Waits on the caller's thread. */
@@ -33,8 +34,8 @@ final class Rebuilding {
     /** One shard. */
     record Key(PgId pg, BlobId blob, int index) {}
 
-    /** sources: the indexes that it was made from; empty where it was there already or was not made. */
-    record Made(Outcome outcome, List<Integer> sources) {}
+    /** sources: works out the indexes that it was made from, which only a check asks for; none where it was there already or was not made. */
+    record Made(Outcome outcome, Supplier<List<Integer>> sources) {}
 
     /** disk: whose OSD makes the shards, for itself and for others; bytes: to be written to each disk. */
     private record Batch(DiskId disk, String address, List<BlobPlan> plans, Map<DiskId, Long> bytes) {}
@@ -150,7 +151,7 @@ final class Rebuilding {
 
     private static void all(Batch batch, Outcome outcome, Map<Key, Made> made) {
         batch.plans().forEach(
-                plan -> plan.targets().forEach(target -> made.put(key(plan, target.place().index()), new Made(outcome, List.of()))));
+                plan -> plan.targets().forEach(target -> made.put(key(plan, target.place().index()), new Made(outcome, List::of))));
     }
 
     private void taken(BlobPlan plan, RebuildResult result, CodingScheme scheme, Map<Key, Made> made) {
@@ -162,17 +163,17 @@ final class Rebuilding {
             Place place = target.place();
             TargetResult what = byIndex.get(place.index());
             Made one = switch (what) {
-                case null -> new Made(new Outcome.NotNow("the OSD said nothing of it"), List.of());
+                case null -> new Made(new Outcome.NotNow("the OSD said nothing of it"), List::of);
                 case TargetResult.Placed _ -> {
                     gate.succeeded(place.disk());
                     figures.wrote(place.disk(), length);
-                    yield new Made(new Outcome.Durable(), used(plan, place.index(), result.faults(), scheme));
+                    yield new Made(new Outcome.Durable(), () -> used(plan, place.index(), result.faults(), scheme));
                 }
                 case TargetResult.AlreadyThere _ -> {
                     gate.succeeded(place.disk());
-                    yield new Made(new Outcome.Durable(), List.of());
+                    yield new Made(new Outcome.Durable(), List::of);
                 }
-                case TargetResult.Failed failed -> new Made(outcome(plan, failed, result.faults()), List.of());
+                case TargetResult.Failed failed -> new Made(outcome(plan, failed, result.faults()), List::of);
             };
             if (one.outcome() instanceof Outcome.NotNow(var why) && what instanceof TargetResult.Failed(var _, var disk, var reason, var _)
                     && targetsFault(reason)) {
