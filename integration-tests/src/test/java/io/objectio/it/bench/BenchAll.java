@@ -28,6 +28,10 @@ import tools.jackson.databind.ObjectMapper;
 public final class BenchAll {
     /** Of two stores that are asked in turn. */
     private static final Duration TURN = Duration.ofSeconds(4);
+    /** Where a few hundredths matter: the machine changes by a tenth within four seconds. */
+    private static final Duration SHORT_TURN = Duration.ofSeconds(1);
+    private static final Duration SHORT_SETTLE = Duration.ofMillis(200);
+    private static final int SHORT_TURNS = 45;
     private static final Duration SETTLE = Duration.ofSeconds(1);
     private static final int UNCOUNTED_TURNS = 2;
     private static final int COUNTED_TURNS = 9;
@@ -192,7 +196,7 @@ public final class BenchAll {
             BenchPlan plan = plan(store, Operation.get, LARGE, 4, 16);
             Requests.Run _ = run(server, limit, () -> {}, () -> {});
             Requests.Run _ = run(store, plan);
-            Pair pair = inTurn(() -> run(store, plan.again().forOnly(SETTLE, TURN), () -> {}, () -> {}),
+            Pair pair = inTurn(COUNTED_TURNS, () -> run(store, plan.again().forOnly(SETTLE, TURN), () -> {}, () -> {}),
                     () -> run(server, limit.again().forOnly(SETTLE, TURN), () -> {}, () -> {}));
             figures.add(Figure.ratio("GET 64 MiB from the page cache, 4 streams, to an in-memory Netty GET",
                     pair.one().figures().bytesPerSecond() / 1e6, pair.limit().figures().bytesPerSecond() / 1e6, "%,.0f MB/s", 0.6, 0.8));
@@ -228,8 +232,8 @@ public final class BenchAll {
             Requests.Run _ = run(healthy, limit);
             Requests.Run _ = run(store, plan,
                     () -> unchecked(() -> Files.move(store.data().resolve("disk3"), store.data().resolve("disk3.away"))), () -> {});
-            Pair pair = inTurn(() -> run(store, plan.again().forOnly(SETTLE, TURN)),
-                    () -> run(healthy, limit.again().forOnly(SETTLE, TURN)));
+            Pair pair = inTurn(SHORT_TURNS, () -> run(store, plan.again().forOnly(SHORT_SETTLE, SHORT_TURN)),
+                    () -> run(healthy, limit.again().forOnly(SHORT_SETTLE, SHORT_TURN)));
             figures.add(Figure.ratio("GET 1 MiB with one disk away, 16 connections, to healthy", pair.one().figures().requestsPerSecond(),
                     pair.limit().figures().requestsPerSecond(), "%,.0f/s", 0.9, 0.97));
         }
@@ -316,17 +320,17 @@ public final class BenchAll {
     }
 
     /** The pair of turns whose ratio is in the middle; the first ones are not counted, as the compiler has let go of what was not used for minutes. */
-    private static Pair inTurn(Measured one, Measured limit) throws Exception {
+    private static Pair inTurn(int counted, Measured one, Measured limit) throws Exception {
         List<Pair> pairs = new ArrayList<>();
-        for (int i = 0; i < UNCOUNTED_TURNS + COUNTED_TURNS; i++) {
+        for (int i = 0; i < UNCOUNTED_TURNS + counted; i++) {
             Requests.Run under = limit.run();
             pairs.add(new Pair(one.run(), under));
         }
-        return pairs.stream().skip(UNCOUNTED_TURNS).sorted(Comparator.comparingDouble(Pair::ratio)).toList().get(COUNTED_TURNS / 2);
+        return pairs.stream().skip(UNCOUNTED_TURNS).sorted(Comparator.comparingDouble(Pair::ratio)).toList().get(counted / 2);
     }
 
     private static Figure sameRate(String what, Measured one, Measured limit) throws Exception {
-        Pair middle = inTurn(one, limit);
+        Pair middle = inTurn(COUNTED_TURNS, one, limit);
         return Figure.ratio(what, middle.one().figures().requestsPerSecond(), middle.limit().figures().requestsPerSecond(), "%,.0f/s", 0.8,
                 1);
     }
