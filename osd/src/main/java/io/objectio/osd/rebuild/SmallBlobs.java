@@ -74,7 +74,9 @@ final class SmallBlobs {
             List<CompletableFuture<WriteResult>> written = new ArrayList<>();
             try {
                 for (List<SmallBlob> some : SmallReads.portions(blobs)) {
-                    readAndMake(some, further, made);
+                    if (!readAndMake(some, further, made)) {
+                        break;
+                    }
                 }
             } finally {
                 // All at once, so that few syncs take them. They are proven, whatever became of the others.
@@ -91,13 +93,15 @@ final class SmallBlobs {
         }
     }
 
-    private void readAndMake(List<SmallBlob> blobs, FurtherTargets further, List<Made> made) throws InterruptedException {
-        try (SmallReads _ = SmallReads.of(calls, blobs)) {
+    /** False if a source gave no answer: one that hangs would cost its deadline again for each portion. */
+    private boolean readAndMake(List<SmallBlob> blobs, FurtherTargets further, List<Made> made) throws InterruptedException {
+        try (SmallReads reads = SmallReads.of(calls, blobs)) {
             for (SmallBlob blob : blobs) {
                 if (blob.canBeMade()) {
                     make(blob, further).ifPresent(made::add);
                 }
             }
+            return reads.allAnswered();
         }
     }
 

@@ -30,6 +30,7 @@ final class SmallReads implements AutoCloseable {
     }
 
     private final List<OsdResponse.ShardsData> answers = new ArrayList<>();
+    private boolean allAnswered = true;
 
     private SmallReads() {}
 
@@ -86,6 +87,7 @@ final class SmallReads implements AutoCloseable {
 
     private void take(Call call, Calls.Answer answer) {
         if (!(answer instanceof Calls.Answer.Said(OsdResponse response))) {
+            allAnswered = false;
             return;
         }
         if (!(response instanceof OsdResponse.ShardsData data) || data.parts().size() != call.blobs.size()) {
@@ -102,6 +104,8 @@ final class SmallReads implements AutoCloseable {
             }
         }
     }
+
+    boolean allAnswered() { return allAnswered; }
 
     @Override
     public void close() {

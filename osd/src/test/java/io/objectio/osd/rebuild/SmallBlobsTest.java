@@ -196,15 +196,17 @@ class SmallBlobsTest {
 
     @Test
     void goesOnWhereASourcesDiskDoesNotAnswer() throws Exception {
-        List<Blob> blobs = stored(5);
+        List<Blob> blobs = stored(BLOBS);
         cluster.intercept = request -> request.disk().equals(cluster.nodes.get(2).disk())
-                ? Optional.of(CompletableFuture.failedFuture(new RpcException(RpcException.Code.CONNECTION_LOST, "killed")))
+                ? counted(request).or(
+                        () -> Optional.of(CompletableFuture.failedFuture(new RpcException(RpcException.Code.CONNECTION_LOST, "killed"))))
                 : Optional.empty();
 
         List<RebuildResult> results = results(wanted(blobs, 5));
 
         assertThat(results).allSatisfy(
                 result -> assertThat(result.targets()).containsExactly(new TargetResult.Placed(5, cluster.nodes.get(6).disk())));
+        assertThat(together).as("one that hangs costs a deadline each time").hasValue(1);
     }
 
     @Test
