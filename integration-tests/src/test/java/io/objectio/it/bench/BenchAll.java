@@ -298,7 +298,7 @@ public final class BenchAll {
             java.util.concurrent.locks.LockSupport.parkNanos(240_000_000_000L);
             double cpu = store.cpuSeconds();
             double since = Store.now();
-            java.util.concurrent.locks.LockSupport.parkNanos(60_000_000_000L);
+            java.util.concurrent.locks.LockSupport.parkNanos(300_000_000_000L);
             figures.add(Figure.atMost(String.format(Locale.ROOT, "idle CPU with %,d objects", most),
                     100 * (store.cpuSeconds() - cpu) / (Store.now() - since), "% of a core", 1, 0.2));
             sayWhatObjectsTake(store);
