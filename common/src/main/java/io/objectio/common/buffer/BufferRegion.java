@@ -6,17 +6,21 @@ import java.util.BitSet;
 
 /**
  * Buffers of any size for disks to read and write past the page cache, cut out of one run of {@link HugePages}. Each gets the first gap that holds it, so the
- * memory in use stays at the front: it is likely in the processor's caches, and the rest is never touched. Nothing is zeroed between uses.
+ * memory in use stays at the front: it is likely in the processor's caches, and the rest is never touched. {@link #takeCold} does the opposite. Nothing is zeroed
+ * between uses.
  *
  * <p>It bounds nothing: where no gap is long enough the buffer is ordinary memory, left to the garbage collector. Threads: any; nobody waits for memory.
  */
 public final class BufferRegion {
     /** Capacities are multiples of this. */
     private static final int UNIT_BYTES = 16 << 10;
+    /** Cold buffers go round in so much of the front: more than the 32 MiB that cores of today's servers share as their last cache. */
+    static final int ROUND_BYTES = 48 << 20;
 
     private final MemorySegment memory;
     private final int units;
     private final BitSet taken = new BitSet();
+    private int nextCold;
 
     /** bytes: what its takers hold together at most. As much again is there for the gaps between them. */
     public BufferRegion(long bytes) {
@@ -31,8 +35,16 @@ public final class BufferRegion {
 
     /** A cleared buffer of that {@link #capacity} which begins at a page. To be given back once. */
     public ByteBuffer take(int bytes) {
-        int capacity = capacity(bytes);
-        int first = claim(capacity / UNIT_BYTES);
+        return buffer(claim(0, capacity(bytes) / UNIT_BYTES), capacity(bytes));
+    }
+
+    /**
+     * The same, of memory that has not been used for long: for a stream of reads past the page cache. A virtual disk is filled by another processor, which has to
+     * take each line out of our caches first, and is half as fast then (docs/decisions/0012).
+     */
+    public ByteBuffer takeCold(int bytes) { return buffer(claimCold(capacity(bytes) / UNIT_BYTES), capacity(bytes)); }
+
+    private ByteBuffer buffer(int first, int capacity) {
         return first < 0 ? PageAligned.allocate(capacity) : memory.asSlice((long) first * UNIT_BYTES, capacity).asByteBuffer();
     }
 
@@ -48,9 +60,18 @@ public final class BufferRegion {
         }
     }
 
-    /** The first of so many units in a row; -1 if there are none. */
-    private synchronized int claim(int count) {
-        int first = taken.nextClearBit(0);
+    private synchronized int claimCold(int count) {
+        int first = claim(nextCold + count > Math.min(units, ROUND_BYTES / UNIT_BYTES) ? 0 : nextCold, count);
+        if (first < 0) {
+            first = claim(0, count);
+        }
+        nextCold = first + count;
+        return first;
+    }
+
+    /** The first of so many units in a row, from that one on; -1 if there are none. */
+    private synchronized int claim(int from, int count) {
+        int first = taken.nextClearBit(from);
         for (int end = taken.nextSetBit(first); end >= 0 && end - first < count; end = taken.nextSetBit(first)) {
             first = taken.nextClearBit(end);
         }

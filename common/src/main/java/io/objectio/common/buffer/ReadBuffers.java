@@ -28,15 +28,24 @@ public final class ReadBuffers {
 
     /** A buffer of at least bytes, cleared; empty if the bound does not allow it now. To be given back once. */
     public Optional<ByteBuffer> take(int bytes) {
+        return admits(bytes) ? Optional.of(region.take(bytes)) : Optional.empty();
+    }
+
+    /** The same for a stream of reads past the page cache: {@link BufferRegion#takeCold}. */
+    public Optional<ByteBuffer> takeCold(int bytes) {
+        return admits(bytes) ? Optional.of(region.takeCold(bytes)) : Optional.empty();
+    }
+
+    private boolean admits(int bytes) {
         if (bytes > HEAD_ROOM + MAX_DATA_BYTES) {
             throw new IllegalArgumentException("no read is as large as " + bytes + " bytes");
         }
         int capacity = BufferRegion.capacity(bytes);
         if (inUse.addAndGet(capacity) > bound) {
             inUse.addAndGet(-capacity);
-            return Optional.empty();
+            return false;
         }
-        return Optional.of(region.take(bytes));
+        return true;
     }
 
     public void give(ByteBuffer buffer) {

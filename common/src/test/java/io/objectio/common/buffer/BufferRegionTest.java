@@ -32,7 +32,7 @@ class BufferRegionTest {
         int overwritten = 0;
         for (int step = 0; step < 3000; step++) {
             int bytes = random.nextInt(CELL);
-            Marked fresh = new Marked(region.take(bytes), random.nextLong());
+            Marked fresh = new Marked(random.nextBoolean() ? region.take(bytes) : region.takeCold(bytes), random.nextLong());
             assertThat(fresh.buffer().remaining()).isEqualTo(BufferRegion.capacity(bytes)).isGreaterThanOrEqualTo(bytes);
             assertThat(fresh.buffer().alignmentOffset(0, PAGE)).isZero();
             for (int at = 0; at < fresh.buffer().capacity(); at += PAGE) {
@@ -71,6 +71,26 @@ class BufferRegionTest {
         region.give(first);
         assertThat(address(region.take(CELL + 1))).isEqualTo(address(second) + CELL);
         assertThat(address(region.take(CELL))).isEqualTo(address(first));
+    }
+
+    @Test
+    void coldBuffersGoRoundAtTheFrontOfALargeRegion() {
+        BufferRegion large = new BufferRegion(2L * BufferRegion.ROUND_BYTES);
+        long front = address(large.take(CELL));
+        int free = BufferRegion.ROUND_BYTES / CELL - 1;
+        for (int i = 0; i < 3 * free; i++) {
+            ByteBuffer cold = large.takeCold(CELL);
+            assertThat(address(cold) - front).isEqualTo((long) CELL * (1 + i % free));
+            large.give(cold);
+        }
+    }
+
+    @Test
+    void coldBufferTakesAGapBeforeItsTurnWhereNoneIsBehind() {
+        ByteBuffer first = region.takeCold(CELL);
+        ByteBuffer _ = region.take(7 * CELL);
+        region.give(first);
+        assertThat(address(region.takeCold(CELL))).isEqualTo(address(first));
     }
 
     @Test

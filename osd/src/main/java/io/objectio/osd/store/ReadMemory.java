@@ -26,6 +26,11 @@ public final class ReadMemory {
         return buffers.take(bytes).map(buffer -> new Taken(buffers, buffer));
     }
 
+    /** The same for a repair's reads, which go past the page cache one after another. */
+    Optional<Taken> takeCold(int bytes) {
+        return buffers.takeCold(bytes).map(buffer -> new Taken(buffers, buffer));
+    }
+
     /** Bytes that are with takers now. */
     public long inUse() { return buffers.inUse(); }
 

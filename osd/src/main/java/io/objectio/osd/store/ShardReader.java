@@ -214,19 +214,20 @@ final class ShardReader {
 
     private Optional<ShardRead> readSmall(ShardId shard, IndexEntry entry, int offset, int wanted) throws DiskIoException {
         int dataAt = SegmentReader.headLength(entry) + offset;
-        return read(shard, entry, dataAt + wanted, buffer -> segments.read(shard, entry, buffer.limit(dataAt + wanted)),
+        return read(shard, entry, memory.take(dataAt + wanted), buffer -> segments.read(shard, entry, buffer.limit(dataAt + wanted)),
                 (head, buffer) -> Optional.of(counted(checked(shard, entry, head.granuleCrcs(), offset, buffer, dataAt, wanted))));
     }
 
     private Optional<ShardRead> readLarge(ShardId shard, IndexEntry entry, long offset, int wanted, boolean background)
             throws DiskIoException {
-        return read(shard, entry, Math.max(wanted, SegmentReader.headLength(entry)), buffer -> head(shard, entry, buffer),
+        int bytes = Math.max(wanted, SegmentReader.headLength(entry));
+        return read(shard, entry, background ? memory.takeCold(bytes) : memory.take(bytes), buffer -> head(shard, entry, buffer),
                 (head, buffer) -> readFile(shard, entry, head.granuleCrcs(), offset, wanted, buffer, background));
     }
 
     /** Reads the head and then the data into the same buffer, which is given back unless intact data is in it. */
-    private Optional<ShardRead> read(ShardId shard, IndexEntry entry, int bytes, HeadRead first, DataRead then) throws DiskIoException {
-        Optional<ReadMemory.Taken> taken = memory.take(bytes);
+    private Optional<ShardRead> read(ShardId shard, IndexEntry entry, Optional<ReadMemory.Taken> taken, HeadRead first, DataRead then)
+            throws DiskIoException {
         if (taken.isEmpty()) {
             return Optional.of(new ShardRead.Busy(shard));
         }
