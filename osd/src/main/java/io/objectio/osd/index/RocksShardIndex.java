@@ -98,6 +98,15 @@ public final class RocksShardIndex implements ShardIndex {
     }
 
     @Override
+    public List<Optional<IndexEntry>> findAll(List<ShardId> wanted) throws IndexException {
+        try {
+            return IndexWalk.find(db, shards, wanted);
+        } catch (RocksDBException | IllegalArgumentException e) {
+            throw failed("read", e);
+        }
+    }
+
+    @Override
     public void write(IndexBatch rows) throws IndexException {
         try (WriteBatch batch = new WriteBatch()) {
             for (Map.Entry<ShardId, Optional<IndexEntry>> row : rows.rows().entrySet()) {

@@ -19,6 +19,9 @@ public interface ShardIndex extends AutoCloseable {
 
     Optional<IndexEntry> find(ShardId shard) throws IndexException;
 
+    /** As {@link #find} for each, and cheaper where they are neighbours in rising order. */
+    List<Optional<IndexEntry>> findAll(List<ShardId> shards) throws IndexException;
+
     void write(IndexBatch batch) throws IndexException;
 
     /** Returns when everything written before is on stable storage. */

@@ -9,6 +9,7 @@ import io.objectio.osd.index.ReplayPosition;
 import io.objectio.osd.index.ShardIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,20 @@ public final class ShardTable {
     public Optional<IndexEntry> find(ShardId shard) throws IndexException {
         Change change = memory.get(shard);
         return change != null ? change.entry() : index.find(shard);
+    }
+
+    /** As {@link #find} for each, and cheaper where they are neighbours in rising order. */
+    public List<Optional<IndexEntry>> findAll(List<ShardId> shards) throws IndexException {
+        // Memory first: what leaves it is in the index by then.
+        Change[] changes = new Change[shards.size()];
+        Arrays.setAll(changes, i -> memory.get(shards.get(i)));
+        List<Optional<IndexEntry>> entries = new ArrayList<>(index.findAll(shards));
+        for (int i = 0; i < changes.length; i++) {
+            if (changes[i] != null) {
+                entries.set(i, changes[i].entry());
+            }
+        }
+        return entries;
     }
 
     /**

@@ -81,7 +81,7 @@ public final class OsdHandler implements RpcHandler {
     }
 
     @Override
-    public boolean handsOver(Message request) { return request instanceof ReadCell; }
+    public boolean handsOver(Message request) { return request instanceof ReadCell || request instanceof OsdRequest.ReadShards; }
 
     private CompletableFuture<? extends OsdResponse> answer(DiskStore store, OsdRequest request, RpcPeer peer) {
         return switch (request) {

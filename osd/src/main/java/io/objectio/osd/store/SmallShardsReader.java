@@ -35,8 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 final class SmallShardsReader {
     private static final Logger log = LoggerFactory.getLogger(SmallShardsReader.class);
-    /** Of one answer. */
-    private static final int MAX_BYTES = 512 << 10;
 
     private record Wanted(int number, ShardId shard, IndexEntry entry) {
         long from() { return SegmentReader.blocksFrom(entry); }
@@ -62,7 +60,7 @@ final class SmallShardsReader {
         try {
             List<Wanted> wanted = chosen(shards);
             int bytes = wanted.stream().mapToInt(Wanted::blockBytes).sum();
-            Optional<ReadMemory.Taken> taken = wanted.isEmpty() ? Optional.empty() : memory.take(bytes);
+            Optional<ReadMemory.Taken> taken = wanted.isEmpty() ? Optional.empty() : memory.takeCold(bytes);
             return taken.isEmpty() ? ShardsRead.nothing(shards.size()) : read(shards.size(), wanted, taken.get());
         } catch (IndexException e) {
             log.debug("shards are left to be read alone", e);
@@ -73,12 +71,13 @@ final class SmallShardsReader {
     /** As many as fit, in the order of their places. */
     private List<Wanted> chosen(List<ShardId> shards) throws IndexException {
         List<Wanted> wanted = new ArrayList<>();
+        List<Optional<IndexEntry>> entries = table.findAll(shards);
         int bytes = 0;
         for (int i = 0; i < shards.size(); i++) {
-            Optional<IndexEntry> entry = table.find(shards.get(i)).filter(found -> found.kind() == IndexEntry.Kind.SHARD);
+            Optional<IndexEntry> entry = entries.get(i).filter(found -> found.kind() == IndexEntry.Kind.SHARD);
             if (entry.isPresent()) {
                 Wanted one = new Wanted(i, shards.get(i), entry.get());
-                if (bytes + one.blockBytes() <= MAX_BYTES) {
+                if (bytes + one.blockBytes() <= DiskStore.MAX_READ_BYTES) {
                     bytes += one.blockBytes();
                     wanted.add(one);
                 }
@@ -141,9 +140,10 @@ final class SmallShardsReader {
     Set<ShardId> unknown(List<ShardId> shards) {
         try {
             Set<ShardId> unknown = new HashSet<>();
-            for (ShardId shard : shards) {
-                if (table.find(shard).isEmpty()) {
-                    unknown.add(shard);
+            List<Optional<IndexEntry>> entries = table.findAll(shards);
+            for (int i = 0; i < shards.size(); i++) {
+                if (entries.get(i).isEmpty()) {
+                    unknown.add(shards.get(i));
                 }
             }
             return unknown;

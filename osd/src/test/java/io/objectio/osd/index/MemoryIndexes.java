@@ -126,6 +126,9 @@ public final class MemoryIndexes implements ShardIndex.Opener {
         }
 
         @Override
+        public List<Optional<IndexEntry>> findAll(List<ShardId> shards) { return shards.stream().map(this::find).toList(); }
+
+        @Override
         public void write(IndexBatch batch) throws IndexException {
             pass(writes);
             synchronized (MemoryIndexes.this) {

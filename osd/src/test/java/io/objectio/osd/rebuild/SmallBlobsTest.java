@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.rebuild.RebuildFixture.Blob;
+import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.ShardsRead;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
@@ -223,7 +224,7 @@ class SmallBlobsTest {
     @Test
     void readsAsManyAsHaveRoomAndSaysWhichNot() throws Exception {
         List<Blob> blobs = new ArrayList<>();
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < 20; i++) {
             blobs.add(cluster.stored(i, 256 << 10));
         }
         List<ShardId> asked = new ArrayList<>(blobs.stream().map(blob -> blob.shard(3)).toList());
@@ -231,13 +232,27 @@ class SmallBlobsTest {
 
         ShardsRead read = RebuildFixture.get(cluster.nodes.get(3).store.readSmall(asked));
 
-        assertThat(read.parts()).hasSize(11);
+        assertThat(read.parts()).hasSize(21);
         assertThat(read.parts().get(1)).as("not there").isEmpty();
-        assertThat(read.parts().stream().filter(Optional::isPresent)).hasSize(7);
+        assertThat(read.parts().stream().filter(Optional::isPresent)).hasSize(15);
         ShardsRead.Part first = read.parts().getFirst().orElseThrow();
         assertThat(read.bytes().bytes().slice(first.at(), first.length())).isEqualTo(blobs.getFirst().shards().get(3));
         assertThat(first.shardCrc()).isEqualTo(blobs.getFirst().crcs().get(3));
         read.bytes().release();
         assertThat(RebuildFixture.get(cluster.nodes.get(3).store.unknown(asked))).containsExactly(asked.get(1));
+    }
+
+    @Test
+    void readsNoShardWhoseDeletionIsNotInTheIndexYet() throws Exception {
+        DiskStore store = cluster.nodes.get(3).store;
+        List<ShardId> asked = List.of(cluster.stored(0, LENGTH).shard(3), cluster.stored(1, LENGTH).shard(3));
+        assertThat(RebuildFixture.get(store.checkpoint())).isTrue();
+        RebuildFixture.get(store.delete(asked.subList(0, 1)));
+
+        ShardsRead read = RebuildFixture.get(store.readSmall(asked));
+
+        read.bytes().release();
+        assertThat(read.parts()).map(Optional::isPresent).containsExactly(false, true);
+        assertThat(RebuildFixture.get(store.unknown(asked))).containsExactly(asked.getFirst());
     }
 }

@@ -33,7 +33,7 @@ public record FrameHeader(int type, boolean response, long requestId, int deadli
     /** A frame's fields: what 10,000 accounts or a page of 1,000 uploads with 4 KiB of headers each can need. */
     public static final int MAX_FIELDS_BYTES = 8 << 20;
 
-    /** A frame's payload: a cell is 256 KiB, a read at most 512 KiB; the rest is room. */
+    /** A frame's payload: a cell is 256 KiB, a read at most 1 MiB. */
     public static final int MAX_PAYLOAD_BYTES = 1 << 20;
 
     private static final short MAGIC = 0x4f46;
