@@ -62,7 +62,7 @@ final class LocalTarget implements ShardTarget {
     public void begin() throws RebuildFailed, InterruptedException {
         abandon();
         for (int tries = 0;; tries++) {
-            switch (store.openShardWrite(this, head)) {
+            switch (store.openShardWriteInBackground(this, head)) {
                 case WriteOpening.Opened(ShardWrite write) -> {
                     open = Optional.of(write);
                     return;

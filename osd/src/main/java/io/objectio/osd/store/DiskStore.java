@@ -41,6 +41,12 @@ public interface DiskStore extends AutoCloseable {
      */
     WriteOpening openShardWrite(Object owner, ShardHead head);
 
+    /**
+     * The same for who may wait while clients are served: on threads of its own. A caller of low priority has to use this one, as a thread that is started
+     * for it inherits the priority for good.
+     */
+    WriteOpening openShardWriteInBackground(Object owner, ShardHead head);
+
     /** Gives up every unfinished write of the owner and gives its memory and space back. */
     void abandonAll(Object owner);
 
@@ -57,7 +63,7 @@ public interface DiskStore extends AutoCloseable {
     CompletableFuture<ShardRead> readInBackground(ShardId shard, long offset, int length);
 
     /**
-     * Reads whole small shards in the background, as many of them as one answer of 256 KiB has room for, checked granule by granule. What is left out, for this or
+     * Reads whole small shards in the background, as many of them as one answer of {@link #MAX_READ_BYTES} has room for, checked granule by granule. What is left out, for this or
      * whatever reason, can be read alone.
      */
     CompletableFuture<ShardsRead> readSmall(List<ShardId> shards);

@@ -160,7 +160,8 @@ public final class DiskStoreOpener {
                     new ErrorLog(current.disk().toString()),
                     new WorkPool("read-" + name, config.readThreads(), config.maxQueuedReads(), ticker),
                     WorkPool.background("back-" + name, BACKGROUND_READS, config.maxQueuedReads(), ticker),
-                    new WorkPool("file-" + name, config.fileThreads(), WorkPool.UNBOUNDED, ticker), feeder, maker,
+                    new WorkPool("file-" + name, config.fileThreads(), WorkPool.UNBOUNDED, ticker),
+                    WorkPool.background("mend-" + name, config.fileThreads(), WorkPool.UNBOUNDED, ticker), feeder, maker,
                     new WorkPool("care-" + name, 1, MAINTENANCE_QUEUE, ticker),
                     new WorkPool("compact-" + name, 1, MAINTENANCE_QUEUE, ticker), new WorkPool("watch-" + name, 1, WATCH_QUEUE, ticker),
                     reads, writes, method);

@@ -28,12 +28,13 @@ import org.slf4j.LoggerFactory;
  */
 final class LargeShardWrite implements ShardWrite {
     /** What a write needs of its store. */
-    record Surroundings(DiskIo io, DiskLayout layout, LargeDirectories directories, DiskHealth health, WorkPool pool, Semaphore cells,
+    record Surroundings(DiskIo io, DiskLayout layout, LargeDirectories directories, DiskHealth health, Semaphore cells,
             Function<LogEntry, CompletableFuture<WriteResult>> appendToLog) {}
 
     private static final Logger log = LoggerFactory.getLogger(LargeShardWrite.class);
 
     private final Surroundings store;
+    private final WorkPool pool;
     private final ShardHead head;
     private final long fileNumber;
     private final Runnable onEnd;
@@ -48,8 +49,9 @@ final class LargeShardWrite implements ShardWrite {
     /** Touched by the steps alone. */
     private Optional<DiskFile> file = Optional.empty();
 
-    LargeShardWrite(Surroundings store, ShardHead head, long fileNumber, Runnable onEnd) {
+    LargeShardWrite(Surroundings store, WorkPool pool, ShardHead head, long fileNumber, Runnable onEnd) {
         this.store = store;
+        this.pool = pool;
         this.head = head;
         this.fileNumber = fileNumber;
         this.onEnd = onEnd;
@@ -137,7 +139,7 @@ final class LargeShardWrite implements ShardWrite {
         CompletableFuture<WriteResult> answer = new CompletableFuture<>();
         long number = steps++;
         unanswered.put(number, answer);
-        tail = tail.thenComposeAsync(work, store.pool()::execute);
+        tail = tail.thenComposeAsync(work, pool::execute);
         tail = tail.whenComplete((result, failure) -> {
             synchronized (this) {
                 unanswered.remove(number);
@@ -198,7 +200,7 @@ final class LargeShardWrite implements ShardWrite {
                         yield CompletableFuture.completedFuture(result);
                     }
                     default -> unlink(result);
-                }, store.pool()::execute);
+                }, pool::execute);
     }
 
     /** Ends without a shard. */

@@ -64,7 +64,12 @@ final class LogDiskStore implements DiskStore {
     public CompletableFuture<WriteResult> put(ShardPut put) { return writes.put(put); }
 
     @Override
-    public WriteOpening openShardWrite(Object owner, ShardHead head) { return writes.openShardWrite(owner, head); }
+    public WriteOpening openShardWrite(Object owner, ShardHead head) { return writes.openShardWrite(owner, head, parts.files()); }
+
+    @Override
+    public WriteOpening openShardWriteInBackground(Object owner, ShardHead head) {
+        return writes.openShardWrite(owner, head, parts.backgroundFiles());
+    }
 
     @Override
     public void abandonAll(Object owner) { writes.abandonAll(owner); }
@@ -237,6 +242,7 @@ final class LogDiskStore implements DiskStore {
             Thread.currentThread().interrupt();
         }
         parts.files().close();
+        parts.backgroundFiles().close();
         parts.reads().close();
         parts.backgroundReads().close();
         cached.close();

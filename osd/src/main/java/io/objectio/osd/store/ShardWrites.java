@@ -33,8 +33,7 @@ final class ShardWrites {
         this.fileNumbers = new AtomicLong(firstFileNumber);
         this.largeSurroundings = new LargeShardWrite.Surroundings(parts.io(), parts.layout(),
                 new LargeDirectories(parts.io(), parts.layout()),
-                parts.health(), parts.files(),
-                new Semaphore(config.maxQueuedCells()), this::appendToLog);
+                parts.health(), new Semaphore(config.maxQueuedCells()), this::appendToLog);
     }
 
     long served() { return served.get(); }
@@ -105,7 +104,8 @@ final class ShardWrites {
         };
     }
 
-    WriteOpening openShardWrite(Object owner, ShardHead head) {
+    /** files: the threads that write the file of a large shard. */
+    WriteOpening openShardWrite(Object owner, ShardHead head, WorkPool files) {
         Optional<WriteResult> refused = refusal(head.shard(), head.length());
         if (refused.isPresent()) {
             return new WriteOpening.Refused(refused.get());
@@ -121,15 +121,15 @@ final class ShardWrites {
             return new WriteOpening.Refused(new WriteResult.Busy(head.shard(), openWrites.count() + " writes are open"));
         }
         ShardWrite write = large
-                ? openLarge(owner, head)
+                ? openLarge(owner, head, files)
                 : new SmallShardWrite(head, this::appendToLog, ended -> openWrites.leave(owner, ended));
         openWrites.add(owner, write);
         return new WriteOpening.Opened(write);
     }
 
-    private ShardWrite openLarge(Object owner, ShardHead head) {
+    private ShardWrite openLarge(Object owner, ShardHead head, WorkPool files) {
         CompletableFuture<ShardWrite> self = new CompletableFuture<>();
-        LargeShardWrite write = new LargeShardWrite(largeSurroundings, head, fileNumbers.getAndIncrement(), () -> {
+        LargeShardWrite write = new LargeShardWrite(largeSurroundings, files, head, fileNumbers.getAndIncrement(), () -> {
             parts.space().giveBack(head.length());
             openWrites.leave(owner, self.join());
         });

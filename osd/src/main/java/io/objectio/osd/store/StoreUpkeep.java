@@ -67,7 +67,7 @@ final class StoreUpkeep {
 
     private void giveUpHung(long now) {
         Optional<Long> oldest = parts.log().workingSince();
-        for (WorkPool pool : List.of(parts.reads(), parts.backgroundReads(), parts.files(), parts.watch())) {
+        for (WorkPool pool : List.of(parts.reads(), parts.backgroundReads(), parts.files(), parts.backgroundFiles(), parts.watch())) {
             Optional<Long> other = pool.oldest();
             oldest = other.isPresent() && (oldest.isEmpty() || other.get() < oldest.get()) ? other : oldest;
         }

@@ -124,6 +124,9 @@ public final class MemoryStore implements DiskStore {
     }
 
     @Override
+    public WriteOpening openShardWriteInBackground(Object owner, ShardHead head) { return openShardWrite(owner, head); }
+
+    @Override
     public WriteOpening openShardWrite(Object owner, ShardHead head) {
         if (refusal.isPresent()) {
             return new WriteOpening.Refused(refusal.get());

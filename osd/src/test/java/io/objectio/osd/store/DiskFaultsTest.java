@@ -76,9 +76,13 @@ class DiskFaultsTest {
     }
 
     private static CompletableFuture<WriteResult> putLarge(DiskStore store, long number) {
+        return putLarge(store.openShardWrite("connection", Shards.head(Shards.id(number), LARGE)), number);
+    }
+
+    private static CompletableFuture<WriteResult> putLarge(WriteOpening opening, long number) {
         ShardId shard = Shards.id(number);
         ByteBuffer bytes = Shards.bytes(number, LARGE);
-        ShardWrite write = ((WriteOpening.Opened) store.openShardWrite("connection", Shards.head(shard, LARGE))).write();
+        ShardWrite write = ((WriteOpening.Opened) opening).write();
         for (int at = 0; at < LARGE; at += CELL) {
             ByteBuffer part = bytes.slice(at, Math.min(CELL, LARGE - at));
             CompletableFuture<WriteResult> taken = write.append(Shards.crcs(shard, at, part), Shards.payload(part));
@@ -251,6 +255,21 @@ class DiskFaultsTest {
         store.close();
         disk.assertNothingOpen();
         assertThat(ledger.promised(1)).isZero();
+    }
+
+    @Test
+    @DisplayName("S5: a rebuild's write that hangs, and no other, fails the disk at its deadline")
+    void hungBackgroundWriteFailsTheDiskAtItsDeadline() throws Exception {
+        DiskStore store = open();
+        disk.hang();
+        CompletableFuture<WriteResult> hanging = putLarge(store.openShardWriteInBackground("rebuild", Shards.head(Shards.id(3), LARGE)), 3);
+        await().until(() -> disk.hangs("mend-"));
+        tickPastDeadlineUntil(store, hanging);
+        assertThat(get(hanging)).isInstanceOf(WriteResult.Indeterminate.class);
+        assertThat(store.stats().state()).isEqualTo(DiskState.FAILED);
+        disk.resume();
+        store.close();
+        disk.assertNothingOpen();
     }
 
     @Test
