@@ -84,12 +84,13 @@ final class BlobRebuild {
         this.sources = Sources.of(blob);
     }
 
-    RebuildResult run() throws InterruptedException {
+    /** allRead: run when the bytes are proven, before their syncs are waited for. */
+    RebuildResult run(Runnable allRead) throws InterruptedException {
         try {
             look();
-            if (!open.isEmpty()) {
-                make();
-            }
+            make();
+            allRead.run();
+            finish();
         } catch (RebuildFailed e) {
             List.copyOf(open.keySet()).forEach(target -> failed(target, e));
         } finally {
@@ -132,7 +133,6 @@ final class BlobRebuild {
             copyOrDecode();
             List<ShardTarget> wrong = open.keySet().stream().filter(target -> crcOf(target) != expected(target.place())).toList();
             if (wrong.isEmpty()) {
-                finish();
                 return;
             }
             excludeCulprits(wrong.getFirst());

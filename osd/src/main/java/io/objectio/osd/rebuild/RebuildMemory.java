@@ -30,11 +30,11 @@ public final class RebuildMemory {
     }
 
     /**
-     * 32 MiB: five large shards at once, or hundreds of small ones. What is read counts too, though others hold it. Three more at a time than there are
+     * 40 MiB: three large shards or four calls of small ones are read while others are synced. What is read counts too, though others hold it. Three more at a time than there are
      * processors: while some wait for their disks, others compute. With one more, two cores made 122 to 170 MiB a second of a lost disk, with three 191 to
      * 203, and clients waited no longer.
      */
-    public static RebuildMemory standard(int processors) { return new RebuildMemory(32 << 20, processors + 3); }
+    public static RebuildMemory standard(int processors) { return new RebuildMemory(40 << 20, processors + 3); }
 
     /** Bytes that rebuilds have been given; zero when none runs. */
     public long inUse() {

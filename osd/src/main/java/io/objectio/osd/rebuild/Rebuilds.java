@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Rebuilds of one OSD. Small blobs are made many at a time by {@link SmallBlobs}. The others, and those with which something is the matter, have a
- * thread each, so many at once as {@link RebuildMemory} and a bound allow. All threads are of low priority, and none is one that serves clients.
+ * thread each, so many at once as {@link ReadTurns}, {@link RebuildMemory} and a bound allow. All threads are of low priority, and none is one that serves clients.
  * Rebuilds of the same blob come one after another. Threads: any; nothing waits on the caller's.
  */
 public final class Rebuilds implements Rebuilder {
@@ -51,7 +51,7 @@ public final class Rebuilds implements Rebuilder {
      * While some read, the bytes of others are decoded or synced. A new disk in the place of a lost one gets all shards: with two threads these were all that
      * worked.
      */
-    private static final int SMALL_THREADS = 4;
+    private static final int SMALL_THREADS = 5;
     /** Blobs made together: one group for the log, or two. */
     private static final int SMALL_AT_ONCE = 64;
     private static final long SMALL_BYTES_AT_ONCE = 4 << 20;
@@ -64,7 +64,7 @@ public final class Rebuilds implements Rebuilder {
 
     private record Key(PgId pg, BlobId blob) {}
 
-    private record Asked(RebuildBlob blob, CompletableFuture<RebuildResult> result) {}
+    private record Asked(RebuildBlob blob, ReadTurns turns, CompletableFuture<RebuildResult> result) {}
 
     private final BiFunction<Integer, Integer, ErasureCodec> codecs;
     private final RebuildMemory memory;
@@ -96,7 +96,8 @@ public final class Rebuilds implements Rebuilder {
             requests.decrementAndGet();
             return Optional.empty();
         }
-        List<Asked> all = blobs.stream().map(blob -> new Asked(blob, new CompletableFuture<>())).toList();
+        ReadTurns turns = new ReadTurns(BlobRebuild.PIECE_BYTES);
+        List<Asked> all = blobs.stream().map(blob -> new Asked(blob, turns, new CompletableFuture<>())).toList();
         List<Asked> together = new ArrayList<>();
         long bytes = 0;
         for (Asked asked : all) {
@@ -167,19 +168,31 @@ public final class Rebuilds implements Rebuilder {
 
     /** A blob by itself, on a thread of its own; so much of it was read before in vain. */
     private void alone(DiskStore store, Asked asked, long readBefore) {
-        RebuildBlob blob = asked.blob();
-        single.execute(() -> {
-            try {
-                RebuildResult result = inTurn(store, blob);
-                asked.result().complete(new RebuildResult(result.pg(), result.blob(), result.targets(), result.faults(),
-                        result.bytesRead() + readBefore, result.bytesWritten()));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                asked.result().completeExceptionally(e);
-            } catch (RuntimeException | Error e) {
-                asked.result().completeExceptionally(e);
-            }
+        asked.turns().add(shardLength(asked.blob()), () -> {
+            CompletableFuture<Void> read = new CompletableFuture<>();
+            single.execute(() -> alone(store, asked, readBefore, () -> read.complete(null)));
+            return read;
         });
+    }
+
+    /** endTurn: may be run twice. */
+    private void alone(DiskStore store, Asked asked, long readBefore, Runnable endTurn) {
+        try {
+            RebuildResult result = afterOthersOfTheBlob(store, asked.blob(), endTurn);
+            if (result.faults().stream().anyMatch(fault -> fault.kind() == RebuildResult.Kind.UNREACHABLE)) {
+                // A source that hangs would cost its deadline for one blob after the other.
+                asked.turns().open();
+            }
+            asked.result().complete(new RebuildResult(result.pg(), result.blob(), result.targets(), result.faults(),
+                    result.bytesRead() + readBefore, result.bytesWritten()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            asked.result().completeExceptionally(e);
+        } catch (RuntimeException | Error e) {
+            asked.result().completeExceptionally(e);
+        } finally {
+            endTurn.run();
+        }
     }
 
     /** Small blobs of one scheme; those that do not come to their end so easily go on alone. */
@@ -231,7 +244,7 @@ public final class Rebuilds implements Rebuilder {
         }
     }
 
-    private RebuildResult inTurn(DiskStore store, RebuildBlob blob) throws InterruptedException {
+    private RebuildResult afterOthersOfTheBlob(DiskStore store, RebuildBlob blob, Runnable endTurn) throws InterruptedException {
         Key key = new Key(blob.pg(), blob.blob());
         CompletableFuture<Void> end = new CompletableFuture<>();
         for (CompletableFuture<Void> other = running.putIfAbsent(key, end); other != null; other = running.putIfAbsent(key, end)) {
@@ -242,14 +255,14 @@ public final class Rebuilds implements Rebuilder {
             }
         }
         try {
-            return rebuild(store, blob);
+            return rebuild(store, blob, endTurn);
         } finally {
             running.remove(key, end);
             end.complete(null);
         }
     }
 
-    private RebuildResult rebuild(DiskStore store, RebuildBlob blob) throws InterruptedException {
+    private RebuildResult rebuild(DiskStore store, RebuildBlob blob, Runnable endTurn) throws InterruptedException {
         Optional<Refused> shut = fence.check(blob.pg(), blob.pgEpoch());
         if (shut.isPresent()) {
             return refused(blob, shut.get().reason(), shut.get().message());
@@ -257,7 +270,7 @@ public final class Rebuilds implements Rebuilder {
         long shardLength = shardLength(blob);
         ErasureCodec codec = codecs.apply(blob.scheme().k(), blob.scheme().m());
         try (RebuildMemory.Lease lease = memory.lease(need(blob, shardLength), MEMORY_PATIENCE)) {
-            return new BlobRebuild(blob, targets(store, blob, shardLength), shardLength, codec, lease, calls).run();
+            return new BlobRebuild(blob, targets(store, blob, shardLength), shardLength, codec, lease, calls).run(endTurn);
         } catch (TimeoutException e) {
             return refused(blob, Reason.BUSY, String.valueOf(e.getMessage()));
         }
