@@ -1,5 +1,5 @@
 # Sourced by the launchers: finds a Java 25, the built jars, and the JVM flags; run_java starts them. POSIX sh.
-# Sets: OBJECTIO_HOME, JAVA, CLASSPATH, JVM_FLAGS, STORE_HEAP. Exits 3 when there is no Java 25, with what to install.
+# Sets: OBJECTIO_HOME, JAVA, CLASSPATH, JVM_FLAGS, STORE_FLAGS. Exits 3 when there is no Java 25, with what to install.
 
 java_major() { # prints the major version of the java at $1, nothing if it is none
     [ -x "$1/bin/java" ] || return 0
@@ -75,7 +75,15 @@ JVM_FLAGS="--enable-native-access=ALL-UNNAMED --add-modules jdk.incubator.vector
 # Heap for metadata and requests; shards live in direct memory, bounded on its own. GCTimeRatio: it grows where collecting takes more than a hundredth
 # of the time. With the JDK's 8 % it stayed at 158 MiB under small uploads, and the collector marked it over and over. No threads that refine cards: one
 # woke twenty times a second for nothing, a sixth of what an idle store did, and pauses under load are as short without it.
-STORE_HEAP="-Xms64m -XX:GCTimeRatio=99 -XX:G1ConcRefinementThreads=0 ${OBJECTIO_JVM_OPTS:--Xmx512m}"
+STORE_FLAGS="-Xms64m -XX:GCTimeRatio=99 -XX:G1ConcRefinementThreads=0"
+# The optimizing compiler gets a method after ten times as many calls as usual: it took one of two cores through the whole first rebuild after a start, for
+# code that was over by then (docs/decisions/0013). Vector code is a hundred times slower without it, so the codec's is as early as usual.
+STORE_FLAGS="$STORE_FLAGS -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000"
+STORE_FLAGS="$STORE_FLAGS -XX:Tier4BackEdgeThreshold=400000 -XX:CompileCommand=quiet"
+for package in loop digest; do
+    STORE_FLAGS="$STORE_FLAGS -XX:CompileCommand=CompileThresholdScaling,io.objectio.codec.$package.*::*,0.1"
+done
+STORE_FLAGS="$STORE_FLAGS ${OBJECTIO_JVM_OPTS:--Xmx512m}"
 
 # What makes starts shorter by a third: classes stay parsed (JDK's CDS archive, made at the first stop) and native libraries unpacked. The JDK passes
 # over an archive of other jars than these and does not make a new one by itself, so what was made with others is removed.
