@@ -1,6 +1,7 @@
 package io.objectio.it.heal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.Clients;
@@ -10,6 +11,7 @@ import io.objectio.it.cluster.StandaloneProcess;
 import io.objectio.it.cluster.StoreNumbers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,12 +57,14 @@ class HealDrillIT {
 
     private static void pause(long millis) { LockSupport.parkNanos(millis * 1_000_000); }
 
-    private static void say(String what, String text) { System.out.printf(Locale.ROOT, "%-34s %s%n", what + ":", text); }
+    private static void say(String what, String text) { System.out.printf(Locale.ROOT, "%-35s %s%n", what + ":", text); }
 
     @Test
     @DisplayName("S24, S25, S30: beginning, rates, ETA, and what clients see while a disk is rebuilt, as figures")
     void rebuildsADisk() throws Exception {
-        DiskSpeed speed = new DiskSpeed(folder.resolve("speed"), 2 * DISKS.size());
+        // Six shards of a quarter each, on eight disks.
+        long bytesOfADisk = ((long) small * SMALL_BYTES + (long) large * LARGE_BYTES) * 6 / 4 / 8;
+        DiskSpeed speed = new DiskSpeed(folder.resolve("speed"), bytesOfADisk);
         try (StandaloneProcess store = StandaloneProcess.start(folder.resolve("data")); S3Client client = Clients.aws(store)) {
             client.createBucket(request -> request.bucket(BUCKET));
             long began = Ticker.system().nanos();
@@ -68,13 +72,22 @@ class HealDrillIT {
             put(client, "large", large, LARGE_BYTES);
             say("written", "%,d of 64 KiB and %,d of 8 MiB in %.0f s, %d times told to come back".formatted(small, large, seconds(began),
                     refused.get()));
+            OwnCompiler.stop(folder);
             try (LatencyProbe probe = new LatencyProbe(
                     number -> client.getObjectAsBytes(request -> request.bucket(BUCKET).key("small" + number % small)))) {
+                // The device is shared with others: what it does before and after, each time after the same rest, is what it could have done meanwhile.
+                rest(store);
+                DiskSpeed.Rates before = speed.readFourWriteOne();
                 // A store that has just been started compiles what it does for the first time. What lasts longer than a minute goes as the later ones.
                 for (String disk : DISKS) {
-                    double quiet = quietP99(store, probe);
+                    double _ = probe.p99();
+                    rest(store);
                     System.out.println("-- " + disk + " is lost");
-                    heal(store, disk, probe, quiet, speed);
+                    double rate = heal(store, disk, probe);
+                    rest(store);
+                    DiskSpeed.Rates after = speed.readFourWriteOne();
+                    compare(rate, before.meanWith(after));
+                    before = after;
                     // The next loss is of a disk that has everything, beside one that came back and was swept.
                     Files.move(store.data().resolve(disk + ".gone"), store.data().resolve(disk));
                 }
@@ -90,32 +103,36 @@ class HealDrillIT {
         }
     }
 
-    /** With the same questions to the store as later: what compiles them on either side, and what they cost, is no part of healing. */
-    private static double quietP99(StandaloneProcess store, LatencyProbe probe) throws Exception {
-        double _ = probe.p99();
+    /** With the same question for metrics as later: what compiles it on either side, and what it costs, is no part of healing. */
+    private static void rest(StandaloneProcess store) throws Exception {
         try (RepairSamples _ = new RepairSamples(new StoreNumbers(store))) {
             long began = Ticker.system().nanos();
             while (seconds(began) < QUIET_SECONDS) {
                 pause(1000);
-                RepairFigures.of(store);
             }
         }
-        return probe.p99();
     }
 
-    private void heal(StandaloneProcess store, String disk, LatencyProbe probe, double quiet, DiskSpeed speed) throws Exception {
-        long failed;
-        double took;
+    private static void compare(double rate, DiskSpeed.Rates machine) {
+        say("rebuilt", "%.1f MiB/s over all, %.2f of the %.0f that the machine reads and writes in sequence (promised: 0.5)"
+                .formatted(rate / (1 << 20), rate / machine.sustained(), machine.sustained() / (1 << 20)));
+        say("beside the machine's first 128 MiB", "%.2f of %.0f".formatted(rate / machine.burst(), machine.burst() / (1 << 20)));
+    }
+
+    /** Says its figures; bytes made in a second, from the first shard to the last. */
+    private static double heal(StandaloneProcess store, String disk, LatencyProbe probe) throws Exception {
         double eta = -1;
         double etaAt = -1;
-        double before = speed.readFourWriteOne();
-        double _ = probe.p99();
+        double quiet = probe.p99();
         try (RepairSamples samples = new RepairSamples(new StoreNumbers(store))) {
             double storeCpu = cpuSeconds(store.pid());
             double clientCpu = cpuSeconds(ProcessHandle.current().pid());
-            failed = Ticker.system().nanos();
+            long failed = Ticker.system().nanos();
             Files.move(store.data().resolve(disk), store.data().resolve(disk + ".gone"));
-            RepairFigures.awaitLoss(store, disk, java.time.Duration.ofSeconds(60));
+            await().atMost(Duration.ofSeconds(60)).until(() -> samples.last().shards() > 0);
+            // An operator's command takes a twentieth of two cores at one a second, so none is given while shards are made in the first minute.
+            await().atMost(Duration.ofSeconds(GIVE_UP_SECONDS)).until(() -> samples.rests() || seconds(failed) >= 60);
+            double during = probe.p99();
             RepairFigures now = RepairFigures.of(store);
             while (!now.whole()) {
                 assertThat(seconds(failed)).as("seconds of healing").isLessThan(GIVE_UP_SECONDS);
@@ -129,34 +146,26 @@ class HealDrillIT {
                     etaAt = seconds(failed);
                 }
             }
-            took = seconds(failed);
+            double took = seconds(failed);
             say("processor time of all cores", "%.0f %% the store, %.0f %% this client".formatted(
                     share(cpuSeconds(store.pid()) - storeCpu, took), share(cpuSeconds(ProcessHandle.current().pid()) - clientCpu, took)));
-            double during = probe.p99();
-            // The device is shared with others: what it does right before and right after is what it could have done meanwhile.
-            double machine = (before + speed.readFourWriteOne()) / 2;
-            RepairSamples.Sample half = samples.at(0.95);
+            RepairSamples.Sample first = samples.first();
+            RepairSamples.Sample small = samples.at(0.95).since(first);
             RepairSamples.Sample last = samples.end();
-            double first = samples.firstShard();
-            say("first shard made after", "%.1f s (promised: 5)".formatted(first));
-            say("small shards a second", "%,.0f, the first 95 %% of them in %.1f s"
-                    .formatted(half.shards() / (half.seconds() - first), half.seconds() - first));
-            say("objects made whole a second", "%,.0f (promised: 2,000)".formatted(now.completed() / (last.seconds() - first)));
-            double rate = last.written() / (last.seconds() - first);
-            say("rebuilt", "%.1f MiB/s over all, %.2f of the %.0f that the machine reads and writes in sequence (promised: 0.5)"
-                    .formatted(rate / (1 << 20), rate / machine, machine / (1 << 20)));
-            double best = samples.best(5);
-            say("rebuilt in its best five seconds",
-                    "%.1f MiB/s, %.2f of the machine: what large shards make of it".formatted(best / (1 << 20),
-                            best / machine));
+            RepairSamples.Sample all = last.since(first);
+            say("first shard made after", "%.1f s (promised: 5)".formatted(first.seconds()));
+            say("small shards a second", "%,.0f (promised: 2,000), until 95 %% of all shards were made"
+                    .formatted(small.shards() / small.seconds()));
             say("read for each byte made", "%.2f".formatted((double) last.read() / last.written()));
-            say("whole after", "%.1f s, %,d shards, %,d MiB".formatted(took, last.shards(), last.written() >> 20));
+            say("whole after",
+                    "%.1f s, %,d objects, %,d shards, %,d MiB".formatted(took, now.completed(), last.shards(), last.written() >> 20));
             say("GET p99", "quiet %.1f ms, meanwhile %.1f ms, %.1f times (promised: 2)".formatted(quiet, during, during / quiet));
             if (eta >= 0) {
                 double left = took - etaAt;
                 say("ETA after a minute",
                         "%.0f s, it took %.0f s: %+.0f %% (promised: 30)".formatted(eta, left, 100 * (eta - left) / left));
             }
+            return all.written() / all.seconds();
         }
     }
 

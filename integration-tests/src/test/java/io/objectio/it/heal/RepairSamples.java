@@ -8,13 +8,18 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
-/** What repair has made since this began, twice a second, out of the store's metrics. */
+/** What repair has made since this began, five times a second, out of the store's metrics. */
 final class RepairSamples implements AutoCloseable {
-    private static final long EVERY_NANOS = 500_000_000;
+    private static final long EVERY_NANOS = 200_000_000;
 
     /** nanos: since the beginning. */
     record Sample(long nanos, long shards, long read, long written) {
         double seconds() { return nanos / 1e9; }
+
+        /** What happened in between. */
+        Sample since(Sample earlier) {
+            return new Sample(nanos - earlier.nanos, shards - earlier.shards, read - earlier.read, written - earlier.written);
+        }
     }
 
     private final StoreNumbers numbers;
@@ -57,12 +62,15 @@ final class RepairSamples implements AutoCloseable {
         }
     }
 
-    /** Seconds until the first shard was made; NaN: none was. */
-    double firstShard() {
-        return all().stream().filter(sample -> sample.shards() > 0).findFirst().map(Sample::seconds).orElse(Double.NaN);
+    /** The first sample that has a shard. */
+    Sample first() {
+        return all().stream().filter(sample -> sample.shards() > 0).findFirst().orElseThrow();
     }
 
     Sample last() { return all().getLast(); }
+
+    /** Was nothing made for a second? */
+    boolean rests() { return last().since(end()).seconds() >= 1; }
 
     /** The first sample that has all that was made. */
     Sample end() {
@@ -75,17 +83,6 @@ final class RepairSamples implements AutoCloseable {
         List<Sample> known = all();
         double shards = share * known.getLast().shards();
         return known.stream().filter(sample -> sample.shards() <= shards).toList().getLast();
-    }
-
-    /** The most bytes that were written in so many seconds in a row, for each of them. */
-    double best(double seconds) {
-        List<Sample> known = all();
-        double best = 0;
-        for (Sample from : known) {
-            Sample to = known.stream().filter(sample -> sample.seconds() - from.seconds() >= seconds).findFirst().orElse(known.getLast());
-            best = Math.max(best, (to.written() - from.written()) / Math.max(seconds, to.seconds() - from.seconds()));
-        }
-        return best;
     }
 
     private List<Sample> all() {
