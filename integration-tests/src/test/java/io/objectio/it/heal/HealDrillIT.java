@@ -9,6 +9,7 @@ import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.cluster.StandaloneProcess;
 import io.objectio.it.cluster.StoreNumbers;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,11 @@ class HealDrillIT {
 
     private static double cpuSeconds(long pid) {
         return ProcessHandle.of(pid).flatMap(process -> process.info().totalCpuDuration()).orElseThrow().toMillis() / 1000.0;
+    }
+
+    /** What the host of a virtual machine has given to others while our processors had work: the eighth number, in hundredths of a second. */
+    private static double stolenSeconds() throws IOException {
+        return Long.parseLong(Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1)[8]) / 100.0;
     }
 
     private static double share(double cpuSeconds, double seconds) {
@@ -127,6 +133,7 @@ class HealDrillIT {
         try (RepairSamples samples = new RepairSamples(new StoreNumbers(store))) {
             double storeCpu = cpuSeconds(store.pid());
             double clientCpu = cpuSeconds(ProcessHandle.current().pid());
+            double stolen = stolenSeconds();
             long failed = Ticker.system().nanos();
             Files.move(store.data().resolve(disk), store.data().resolve(disk + ".gone"));
             await().atMost(Duration.ofSeconds(60)).until(() -> samples.last().shards() > 0);
@@ -147,8 +154,9 @@ class HealDrillIT {
                 }
             }
             double took = seconds(failed);
-            say("processor time of all cores", "%.0f %% the store, %.0f %% this client".formatted(
-                    share(cpuSeconds(store.pid()) - storeCpu, took), share(cpuSeconds(ProcessHandle.current().pid()) - clientCpu, took)));
+            say("processor time of all cores", "%.0f %% the store, %.0f %% this client, %.0f %% taken by the host".formatted(
+                    share(cpuSeconds(store.pid()) - storeCpu, took), share(cpuSeconds(ProcessHandle.current().pid()) - clientCpu, took),
+                    share(stolenSeconds() - stolen, took)));
             RepairSamples.Sample first = samples.first();
             RepairSamples.Sample small = samples.at(0.95).since(first);
             RepairSamples.Sample last = samples.end();
