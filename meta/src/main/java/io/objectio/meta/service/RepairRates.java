@@ -127,7 +127,9 @@ final class RepairRates {
 
     /** Until all that is made; empty where there is nothing to make, or nothing is made. */
     Optional<Long> etaSeconds(Volume left, long now) {
-        return left.shards() == 0 ? Optional.empty() : forecast.seconds(left, now);
+        // Small shards that are held back by a limit look like those of a disk that seeks, whose large ones would be cheap.
+        long atTheLimit = limit == 0 ? 0 : Math.ceilDiv(left.bytes(), limit);
+        return left.shards() == 0 ? Optional.empty() : forecast.seconds(left, now).map(seconds -> Math.max(seconds, atTheLimit));
     }
 
     /** An operator's limit, 0 for none. */

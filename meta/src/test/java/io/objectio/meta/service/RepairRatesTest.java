@@ -40,6 +40,21 @@ class RepairRatesTest {
     }
 
     @Test
+    @DisplayName("S30: large shards behind small ones take as long as an operator's limit says")
+    void foretellsNoEndBeforeTheLimitAllowsIt() {
+        long limit = 12 << 20;
+        rates.limitIs(limit);
+        rates.queueIs(50_000);
+        for (int second = 0; second <= 60; second++) {
+            long shards = second * limit / (64 << 10);
+            rates.report(ONE, new RepairReport.Figures(1, shards, shards, 4 * second * limit, second * limit, 0, 3, List.of(), "pace"),
+                    second * SECOND);
+        }
+
+        assertThat(rates.etaSeconds(new Volume(360, 720 << 20), 60 * SECOND)).hasValue(60L);
+    }
+
+    @Test
     @DisplayName("S30: nothing to do has no end to foretell")
     void saysNoEndWithoutQueueOrRate() {
         assertThat(rates.etaSeconds(Volume.NONE, 0)).isEmpty();
