@@ -185,6 +185,19 @@ final class SimMover {
         }
     }
 
+    /** For shards that are recorded as missing, as the real planner does where too few are left. */
+    private void searchAllDisks(BlobRow row, TreeMap<Integer, byte[]> good) {
+        row.exceptions().stream().filter(exception -> exception.elsewhere().isEmpty()).forEach(missing -> {
+            for (SimOsd osd : world.osds) {
+                MemoryDisk.Stored stored = osd.disk().stored().get(new ShardId(row.pg(), row.blob(), missing.index()));
+                if (stored != null && !world.down.contains(osd)
+                        && Crc.of(ByteBuffer.wrap(stored.bytes())) == row.shardCrcs().get(missing.index())) {
+                    good.putIfAbsent(missing.index(), stored.bytes());
+                }
+            }
+        });
+    }
+
     /** From a copy that the CRC of the commit proves, else from k others of which it does. */
     private Optional<byte[]> rebuilt(PgRow pg, BlobRow row, int wanted) {
         TreeMap<Integer, byte[]> good = new TreeMap<>();
@@ -197,6 +210,9 @@ final class SimMover {
                     good.putIfAbsent(index, stored.bytes());
                 }
             }
+        }
+        if (good.size() < pg.scheme().k()) {
+            searchAllDisks(row, good);
         }
         byte[] copy = good.get(wanted);
         if (copy != null) {

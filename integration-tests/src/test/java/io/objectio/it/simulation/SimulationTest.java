@@ -40,6 +40,11 @@ class SimulationTest {
         }
     }
 
+    @Test
+    void findsTheShardThatAMoveLeftOnATargetWhichWasAwayWhileTwoOthersRotted() throws InterruptedException {
+        new Simulation(4779, Plant.NONE).run();
+    }
+
     private static final class Sum {
         private int acknowledged;
         private int puts;

@@ -6,6 +6,7 @@ import io.objectio.protocol.osd.RebuildBlob.Place;
 import io.objectio.protocol.osd.RebuildResult.Kind;
 import io.objectio.protocol.osd.RebuildResult.SourceFault;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,9 @@ import java.util.stream.Collectors;
 
 /** The sources of a blob: which of them to read now, and what was wrong with those that are out. One thread. */
 final class Sources {
+    /** Faults that a message names; a shard may have been looked for on every disk. */
+    private static final int MAX_DESCRIBED = 8;
+
     private final int k;
     private final List<Place> usable;
     private final Map<Place, SourceFault> faults = new LinkedHashMap<>();
@@ -72,7 +76,8 @@ final class Sources {
     private String describe() {
         return faults.isEmpty()
                 ? "no other source was named"
-                : faults.values().stream().map(fault -> "shard " + fault.index() + " " + fault.kind() + ": " + fault.message())
+                : faults.values().stream().sorted(Comparator.comparing(fault -> fault.kind() == Kind.ABSENT)).limit(MAX_DESCRIBED)
+                        .map(fault -> "shard " + fault.index() + " " + fault.kind() + ": " + fault.message())
                         .collect(Collectors.joining("; "));
     }
 }

@@ -412,6 +412,26 @@ class RebuildsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4096, LARGE})
+    @DisplayName("S25: of three shards that are looked for on several disks one is found, and all three are made")
+    void makesAllFromAShardThatIsFoundWhereNoRowNamesIt(int length) throws Exception {
+        Blob blob = cluster.stored(1, length, 0, 4, 5);
+        RebuildFixture.put(cluster.nodes.get(7).store, blob, 0);
+        List<RebuildBlob.Place> sources = new ArrayList<>(List.of(cluster.at(1, 1), cluster.at(2, 2), cluster.at(3, 3)));
+        for (int index : List.of(0, 4, 5)) {
+            List.of(1, 6, 7).forEach(node -> sources.add(cluster.at(index, node)));
+        }
+
+        RebuildResult result = cluster.one(0, new RebuildBlob(RebuildFixture.PG, blob.id(), length, RebuildFixture.EPOCH, blob.crcs(),
+                RebuildFixture.SCHEME, sources, List.of(cluster.at(0, 0), cluster.at(4, 4), cluster.at(5, 5))));
+
+        assertThat(result.targets()).hasSize(3).hasOnlyElementsOfType(TargetResult.Placed.class);
+        for (int index : List.of(0, 4, 5)) {
+            cluster.assertHolds(index, blob, index);
+        }
+    }
+
     private void assertPlaced(CompletableFuture<OsdResponse> answer) throws Exception {
         assertThat(((OsdResponse.Rebuilt) RebuildFixture.get(answer)).results()).isNotEmpty()
                 .allSatisfy(result -> assertThat(only(result)).isInstanceOf(TargetResult.Placed.class));

@@ -42,11 +42,14 @@ import java.util.stream.Stream;
  *
  * <p>A target never has another shard of the blob, now or by its slots. Sources are asked from the blob's own starting point on, so that many
  * blobs of a group load its disks alike; a disk that is not well comes last. Where the rows name too few, shards that they have as MISSING are looked
- * for at their homes: the word that one was lost may have come late, after it was made anew.
+ * for at their homes: the word that one was lost may have come late, after it was made anew. Then on other disks: a move that gave up on a target which
+ * was away has left its shards there.
  */
 public final class RepairPlanner {
     /** Small blobs lie in runs on the disks, and so many in a row are read from the same ones. */
     private static final int SAME_SOURCES = 128;
+    /** Disks on which a MISSING shard is looked for, beside its homes: a call names each of them for each blob. */
+    private static final int MAX_SEARCHED = 128;
 
     /** All that the plan of a blob without exceptions depends on; settled: a bit for each slot whose cursor has passed it. */
     private record Likeness(int firstSource, long settled, boolean advance) {}
@@ -165,6 +168,7 @@ public final class RepairPlanner {
         sources.sort(Comparator.comparing(source -> !good(source.disk())));
         if (sources.stream().map(Place::index).distinct().count() < group.scheme().k()) {
             missingAtHome(blob, sources);
+            missingElsewhere(blob, sources);
         }
         return sources;
     }
@@ -173,6 +177,14 @@ public final class RepairPlanner {
         blob.row().exceptions().stream().filter(row -> row.elsewhere().isEmpty())
                 .forEach(row -> group.slots().get(row.index()).homes(blob.row().blob()).stream().filter(map::readable)
                         .filter(disk -> address(disk).isPresent()).forEach(disk -> sources.add(place(row.index(), disk))));
+    }
+
+    private void missingElsewhere(RepairBlob blob, List<Place> sources) {
+        List<DiskId> disks = map.disks().stream().map(DiskRow::id).filter(disk -> good(disk) && address(disk).isPresent())
+                .limit(MAX_SEARCHED).toList();
+        blob.row().exceptions().stream().filter(row -> row.elsewhere().isEmpty()).forEach(row -> disks.stream()
+                .filter(disk -> !group.slots().get(row.index()).homes(blob.row().blob()).contains(disk))
+                .forEach(disk -> sources.add(place(row.index(), disk))));
     }
 
     private boolean away(RepairBlob blob, List<Place> sources, List<Target> targets) {

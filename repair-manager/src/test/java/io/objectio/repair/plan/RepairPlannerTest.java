@@ -131,6 +131,17 @@ class RepairPlannerTest {
     }
 
     @Test
+    @DisplayName("S25: where too few shards are left, missing ones are looked for on all disks that are there")
+    void looksEverywhereForMissingShardsWhereTooFewAreLeft() {
+        states.put(8, DiskState.AWAY);
+
+        List<Place> sources = planner().plan(blob(6, missing(0), missing(4), missing(5)), Set.of(), false).sources();
+
+        assertThat(sources).doesNotHaveDuplicates().contains(new Place(0, disk(7), "osd4:9200"), new Place(5, disk(2), "osd1:9200"))
+                .noneMatch(source -> source.disk().equals(disk(8)));
+    }
+
+    @Test
     void largeBlobsAndRunsOfSmallOnesBeginAtDifferentSources() {
         assertThat(sources(planner().plan(blob(6), Set.of(), false))).startsWith(0);
         assertThat(sources(planner().plan(blob(8), Set.of(), false))).startsWith(0);
