@@ -56,6 +56,7 @@ final class SimLeader {
 
     /** When nothing disturbs it every move ends, every task, and every shard that was lost is somewhere again. deletions: of condemned shards. */
     void comeToRest(Runnable deletions) {
+        world.meta.map().pgs().forEach(mover::scrub);
         for (int round = 0; round < 400; round++) {
             eachMove((pg, index, _) -> mover.advance(pg.id(), index));
             world.meta.map().pgs().forEach(pg -> mover.placeAll(pg.id()));

@@ -175,6 +175,16 @@ final class SimMover {
                 });
     }
 
+    /** An older copy of a disk may bring back bytes that had rotted, and only a scrub finds them. */
+    void scrub(PgRow pg) {
+        for (BlobRow row : blobs(pg.id())) {
+            for (int index = 0; index < pg.slots().size(); index++) {
+                ShardId shard = new ShardId(pg.id(), row.blob(), index);
+                SimClaims.places(pg, row, index).forEach(disk -> putAsideDamaged(row, shard, disk));
+            }
+        }
+    }
+
     /** The good bytes are at hand: damaged ones that an older copy of the disk has brought back are not in their way. The disk tells at once. */
     private void putAsideDamaged(BlobRow row, ShardId shard, DiskId disk) {
         SimOsd osd = world.osd(disk);

@@ -45,6 +45,9 @@ class SimulationTest {
         new Simulation(4779, Plant.NONE).run();
     }
 
+    @Test
+    void mendsRotThatAnOlderCopyOfADiskBroughtBack() throws InterruptedException { new Simulation(899, Plant.NONE).run(); }
+
     private static final class Sum {
         private int acknowledged;
         private int puts;
