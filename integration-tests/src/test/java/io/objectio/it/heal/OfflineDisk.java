@@ -14,7 +14,12 @@ import io.objectio.osd.store.DiskStoreConfig;
 import io.objectio.osd.store.DiskStoreOpener;
 import io.objectio.osd.store.ReadMemory;
 import io.objectio.osd.store.ShardEntry;
+import io.objectio.osd.store.ShardLookup;
+import io.objectio.osd.store.ShardPut;
+import io.objectio.osd.store.ShardRead;
+import io.objectio.osd.store.Shards;
 import io.objectio.osd.store.SpaceLedger;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +38,16 @@ final class OfflineDisk implements AutoCloseable {
     DiskStore store() { return store; }
 
     List<ShardId> shards() { return store.list(Optional.empty(), 10_000).join().stream().map(ShardEntry::shard).toList(); }
+
+    /** Deletes a small shard; what is returned writes it again, to any disk. */
+    ShardPut takeOut(ShardId shard) {
+        ShardLookup.Present record = (ShardLookup.Present) store.describe(shard).join();
+        ShardRead.Intact read = (ShardRead.Intact) store.read(shard, 0, (int) record.head().length()).join();
+        ByteBuffer copy = ByteBuffer.allocateDirect(read.bytes().length()).put(read.bytes().bytes()).flip();
+        read.bytes().release();
+        store.delete(List.of(shard)).join();
+        return new ShardPut(record.head(), record.granuleCrcs(), record.shardCrc(), Shards.payload(copy));
+    }
 
     @Override
     public void close() {

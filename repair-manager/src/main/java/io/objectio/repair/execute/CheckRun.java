@@ -83,7 +83,7 @@ final class CheckRun implements TaskRun {
     private void check(PgId pg, List<CheckedBlob> doubted) throws OutOfReachException, InterruptedException {
         MetaResponse.RepairBlobs rows = tools.meta().get(pg, doubted.stream().map(CheckedBlob::blob).toList());
         ClusterMap map = tools.meta().mapWith(rows.group());
-        RepairPlanner planner = new RepairPlanner(map, rows.group());
+        RepairPlanner planner = new RepairPlanner(map, rows.group(), task.lease());
         Map<BlobId, CheckedBlob> asked = new HashMap<>();
         doubted.forEach(blob -> asked.put(blob.blob(), blob));
         Map<ShardId, Seen> seen = look(map, planner, rows, asked);

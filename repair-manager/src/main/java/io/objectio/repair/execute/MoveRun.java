@@ -76,7 +76,7 @@ final class MoveRun implements TaskRun {
             return Turn.FINISHED;
         }
         ClusterMap map = tools.meta().mapWith(group);
-        RepairPlanner planner = new RepairPlanner(map, group);
+        RepairPlanner planner = new RepairPlanner(map, group, task.lease());
         List<BlobPlan> plans = new ArrayList<>();
         long bytes = 0;
         boolean cut = false;

@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 public final class RepairPlanner {
     /** Small blobs lie in runs on the disks, and so many in a row are read from the same ones. */
     private static final int SAME_SOURCES = 128;
-    /** Disks on which a MISSING shard is looked for, beside its homes: a call names each of them for each blob. */
+    /** Disks on which a MISSING shard is looked for in one attempt, beside its homes: a call names each of them for each blob. */
     private static final int MAX_SEARCHED = 128;
 
     /** All that the plan of a blob without exceptions depends on; settled: a bit for each slot whose cursor has passed it. */
@@ -57,10 +57,13 @@ public final class RepairPlanner {
     private final Map<Likeness, BlobPlan> usual = new HashMap<>();
     private final ClusterMap map;
     private final PgRow group;
+    private final long attempt;
 
-    public RepairPlanner(ClusterMap map, PgRow group) {
+    /** attempt: another number each time that the same blobs are planned; it draws the disks that are searched, where there are too many. */
+    public RepairPlanner(ClusterMap map, PgRow group, long attempt) {
         this.map = map;
         this.group = group;
+        this.attempt = attempt;
     }
 
     /** doubted: shards that were read where they should be and are not good there. advance: are moving slots to be served too? */
@@ -181,7 +184,7 @@ public final class RepairPlanner {
 
     private void missingElsewhere(RepairBlob blob, List<Place> sources) {
         List<DiskId> disks = map.disks().stream().map(DiskRow::id).filter(disk -> good(disk) && address(disk).isPresent())
-                .limit(MAX_SEARCHED).toList();
+                .sorted(Comparator.comparingLong(disk -> lot(disk, attempt))).limit(MAX_SEARCHED).toList();
         blob.row().exceptions().stream().filter(row -> row.elsewhere().isEmpty()).forEach(row -> disks.stream()
                 .filter(disk -> !group.slots().get(row.index()).homes(blob.row().blob()).contains(disk))
                 .forEach(disk -> sources.add(place(row.index(), disk))));
@@ -240,13 +243,15 @@ public final class RepairPlanner {
         return map.disks().stream().filter(row -> map.writable(row.id()) && !taken.contains(row.id()))
                 .min(Comparator.<DiskRow, Boolean>comparing(row -> !bound.allows(others, row))
                         .thenComparingInt(row -> onHost.getOrDefault(host(row), 0))
-                        .thenComparingLong(row -> mixed(row.id().low() ^ row.id().high() ^ (id.counter() * 0x9e3779b97f4a7c15L))))
+                        .thenComparingLong(row -> lot(row.id(), id.counter())))
                 .map(DiskRow::id);
     }
 
     private static String host(DiskRow row) { return row.domain().datacenter() + "/" + row.domain().rack() + "/" + row.domain().host(); }
 
-    private static long mixed(long value) {
+    /** Each number puts the disks in another order. */
+    private static long lot(DiskId disk, long number) {
+        long value = disk.low() ^ disk.high() ^ (number * 0x9e3779b97f4a7c15L);
         long mixed = (value ^ (value >>> 33)) * 0xff51afd7ed558ccdL;
         return mixed ^ (mixed >>> 33);
     }

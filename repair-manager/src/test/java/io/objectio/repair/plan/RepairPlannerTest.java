@@ -30,6 +30,7 @@ import io.objectio.repair.plan.BlobPlan.Target;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,15 +53,18 @@ class RepairPlannerTest {
 
     private RepairPlanner planner() { return planner(n -> FailureDomain.ofHost("host" + (n + 1) / 2)); }
 
-    private RepairPlanner planner(IntFunction<FailureDomain> domains) {
-        List<OsdRow> osds = IntStream.rangeClosed(1, 4).mapToObj(n -> new OsdRow(new OsdId("osd" + n), "osd" + n + ":9200", OsdState.UP))
+    private RepairPlanner planner(IntFunction<FailureDomain> domains) { return planner(8, 1, domains); }
+
+    private RepairPlanner planner(int diskCount, long attempt, IntFunction<FailureDomain> domains) {
+        List<OsdRow> osds = IntStream.rangeClosed(1, diskCount / 2)
+                .mapToObj(n -> new OsdRow(new OsdId("osd" + n), "osd" + n + ":9200", OsdState.UP))
                 .toList();
-        List<DiskRow> disks = IntStream.rangeClosed(1, 8)
+        List<DiskRow> disks = IntStream.rangeClosed(1, diskCount)
                 .mapToObj(n -> new DiskRow(disk(n), new OsdId("osd" + (n + 1) / 2), "/disk" + n, LIFE,
                         states.getOrDefault(n, DiskState.HEALTHY), 1000, domains.apply(n)))
                 .toList();
         PgRow group = new PgRow(PG, CodingScheme.RS_4_2, Epoch.of(1, 4), slots);
-        return new RepairPlanner(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks, List.of(group)), group);
+        return new RepairPlanner(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks, List.of(group)), group, attempt);
     }
 
     private static RepairBlob blob(long counter, ShardException... exceptions) {
@@ -139,6 +143,21 @@ class RepairPlannerTest {
 
         assertThat(sources).doesNotHaveDuplicates().contains(new Place(0, disk(7), "osd4:9200"), new Place(5, disk(2), "osd1:9200"))
                 .noneMatch(source -> source.disk().equals(disk(8)));
+    }
+
+    @Test
+    @DisplayName("S25: of a thousand disks each attempt searches a part, and the attempts together all")
+    void searchesOtherDisksInEachAttempt() {
+        Set<DiskId> searched = new HashSet<>();
+        for (int attempt = 0; attempt < 100; attempt++) {
+            List<DiskId> disks = planner(1_000, attempt, _ -> FailureDomain.ofHost("host"))
+                    .plan(blob(6, missing(0), missing(4), missing(5)), Set.of(), false).sources().stream()
+                    .filter(source -> source.index() == 0).map(Place::disk).toList();
+            assertThat(disks).hasSizeLessThanOrEqualTo(128);
+            searched.addAll(disks);
+        }
+
+        assertThat(searched).as("all but its home, where it is to be made").hasSize(999);
     }
 
     @Test
