@@ -133,7 +133,7 @@ final class RepairFixture implements AutoCloseable {
 
     /** The repair manager reports and asks for four tasks. */
     MetaResponse.RepairLeased lease(String worker, List<Long> held, List<RepairReport.Ended> ended) throws Exception {
-        RepairReport.Figures figures = new RepairReport.Figures(1, 0, 0, 0, 0, 0, 0, List.of(), "");
+        RepairReport.Figures figures = new RepairReport.Figures(1, 0, 0, 0, 0, 0, 0, List.of(), "", RepairReport.Brakes.NONE);
         return (MetaResponse.RepairLeased) ask(new MetaRequest.LeaseRepair(new NodeId(worker), figures, held, ended, 4));
     }
 

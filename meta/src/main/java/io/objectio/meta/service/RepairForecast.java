@@ -1,6 +1,7 @@
 package io.objectio.meta.service;
 
 import io.objectio.meta.state.Volume;
+import io.objectio.protocol.meta.RepairReport;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -11,7 +12,9 @@ import java.util.Optional;
  *
  * <pre>seconds = a * shards + b * bytes</pre>
  *
- * <p>a and b are the least squares over what was made lately, and as long as all shards were alike, a guess says how their cost is shared. What repair has become slower or faster in the last minute counts on top, as clients come before it. Pure; times are
+ * <p>a and b are the least squares over what was made lately, and as long as all shards were alike, a guess says how their cost is
+ * shared. What repair has become slower or faster in the last minute counts on top, as clients come before it. Small shards that are held back look like
+ * those of a disk that seeks, whose large ones would be cheap: so pauses are no part of a and b, and the guess knows of a limit. Pure; times are
  * nanoseconds of a ticker.
  */
 final class RepairForecast {
@@ -26,12 +29,18 @@ final class RepairForecast {
     private static final double LATELY_SECONDS = 60;
     /** Without a shard for so long it is a rest, and no speed. */
     private static final double REST_SECONDS = 15;
+    /** Of a step, whatever is said of pauses: they are told when they begin. */
+    private static final double LEAST_WORKED = 0.1;
 
-    private record Step(double seconds, double shards, double bytes) {}
+    /** worked: the seconds without the pauses. */
+    private record Step(double seconds, double worked, double shards, double bytes) {}
 
     private final Deque<Step> lately = new ArrayDeque<>();
     private Optional<Volume> last = Optional.empty();
     private long lastAt;
+    private long lastRested;
+    /** Seconds; 0 without a limit. */
+    private double byteAtTheLimit;
     private double shardsShards;
     private double shardsBytes;
     private double bytesBytes;
@@ -55,18 +64,27 @@ final class RepairForecast {
         last = Optional.empty();
     }
 
-    /** all: the sum of what was made since any moment. */
-    void made(Volume all, long now) {
+    /** all: the sum of what was made since any moment; brakes: of all workers together. */
+    void made(Volume all, RepairReport.Brakes brakes, long now) {
+        byteAtTheLimit = brakes.bytesPerSecond() == 0 ? 0 : 1.0 / brakes.bytesPerSecond();
+        long rested = brakes.restedNanos();
         double seconds = (now - lastAt) / 1e9;
         if (last.isEmpty() || (all.shards() == last.get().shards() && seconds > REST_SECONDS)) {
-            last = Optional.of(all);
-            lastAt = now;
+            beginStep(all, rested, now);
         } else if (seconds >= STEP_SECONDS && all.shards() > last.get().shards()) {
             Volume more = all.minus(last.get());
-            learn(new Step(seconds, more.shards(), more.bytes()));
-            last = Optional.of(all);
-            lastAt = now;
+            double worked = Math.max(LEAST_WORKED * seconds, seconds - (rested - lastRested) / 1e9);
+            // Where bytes wait for the limit longer than for disks and pauses, pauses slow only what shards cost beside their bytes.
+            boolean limitRules = byteAtTheLimit * worked > SLOWEST_BYTE * seconds;
+            learn(new Step(seconds, limitRules ? seconds : worked, more.shards(), more.bytes()));
+            beginStep(all, rested, now);
         }
+    }
+
+    private void beginStep(Volume all, long rested, long now) {
+        last = Optional.of(all);
+        lastRested = rested;
+        lastAt = now;
     }
 
     private void learn(Step step) {
@@ -74,8 +92,8 @@ final class RepairForecast {
         shardsShards = keep * shardsShards + step.shards() * step.shards();
         shardsBytes = keep * shardsBytes + step.shards() * step.bytes();
         bytesBytes = keep * bytesBytes + step.bytes() * step.bytes();
-        shardsSeconds = keep * shardsSeconds + step.shards() * step.seconds();
-        bytesSeconds = keep * bytesSeconds + step.bytes() * step.seconds();
+        shardsSeconds = keep * shardsSeconds + step.shards() * step.worked();
+        bytesSeconds = keep * bytesSeconds + step.bytes() * step.worked();
         lately.add(step);
         while (lately.stream().mapToDouble(Step::seconds).sum() - lately.getFirst().seconds() > LATELY_SECONDS) {
             lately.removeFirst();
@@ -90,7 +108,14 @@ final class RepairForecast {
         Costs costs = costs();
         double foretold = lately.stream().mapToDouble(step -> costs.of(step.shards(), step.bytes())).sum();
         double slower = lately.stream().mapToDouble(Step::seconds).sum() / foretold;
-        return Optional.of(Math.max(1, Math.round(slower * costs.of((double) left.shards(), (double) left.bytes()))));
+        double seconds = Math.max(slower * costs.of((double) left.shards(), (double) left.bytes()), byteAtTheLimit * (double) left.bytes());
+        return Optional.of(Math.max(1, Math.round(seconds)));
+    }
+
+    /** What a shard costs beside its bytes, in bytes. Under a low limit it is made while the bytes before it are paid for, and may cost nothing. */
+    private double guess() {
+        double notOfBytes = (shardsSeconds / Math.max(SLOWEST_BYTE, byteAtTheLimit) - shardsBytes) / shardsShards;
+        return Math.max(byteAtTheLimit > SLOWEST_BYTE ? 0 : SHARD_BYTES, notOfBytes);
     }
 
     private record Costs(double shard, double oneByte) {
@@ -99,7 +124,7 @@ final class RepairForecast {
 
     /** The guess is one more observation, that shard - guess * byte = 0; neither can be negative. */
     private Costs costs() {
-        double guess = Math.max(SHARD_BYTES, (shardsSeconds / SLOWEST_BYTE - shardsBytes) / shardsShards);
+        double guess = guess();
         double weight = GUESS * shardsShards;
         double ss = shardsShards + weight;
         double sb = shardsBytes - weight * guess;

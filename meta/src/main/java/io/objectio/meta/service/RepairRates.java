@@ -8,8 +8,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How fast repair goes, out of the workers' own sums: a report that comes twice, late or not at all changes nothing. Times are nanoseconds of a
@@ -21,7 +24,8 @@ final class RepairRates {
     private static final Duration SAMPLE = Duration.ofMillis(500);
     private static final Duration SILENT = Duration.ofSeconds(15);
 
-    private record Seen(RepairReport.Figures figures, long at) {}
+    /** madeAt: of the last report with more shards than the one before. */
+    private record Seen(RepairReport.Figures figures, long at, OptionalLong madeAt) {}
 
     private record Sample(long at, Sums sums) {}
 
@@ -37,6 +41,8 @@ final class RepairRates {
     private long completedBefore;
     private boolean idle = true;
     private long limit;
+    /** Of the mean worker. */
+    private long restedNanos;
 
     void begin() {
         workers.clear();
@@ -49,15 +55,17 @@ final class RepairRates {
 
     /** A worker that this leader hears of for the first time counts from here on. */
     void report(NodeId worker, RepairReport.Figures now, long at) {
-        Seen before = workers.put(worker, new Seen(now, at));
+        Seen before = workers.put(worker, new Seen(now, at, OptionalLong.empty()));
         if (before != null && before.figures().run() != now.run()) {
             add(now, null);
         } else if (before != null && now.shards() >= before.figures().shards()) {
+            workers.put(worker, new Seen(now, at, now.shards() > before.figures().shards() ? OptionalLong.of(at) : before.madeAt()));
             add(now, before.figures());
+            restedNanos += (now.brakes().restedNanos() - before.figures().brakes().restedNanos()) / Math.max(1, working(at).size());
         } else if (before != null) {
-            workers.put(worker, new Seen(before.figures(), at));
+            workers.put(worker, new Seen(before.figures(), at, before.madeAt()));
         }
-        forecast.made(new Volume(sums.shards(), sums.bytes()), at);
+        forecast.made(new Volume(sums.shards(), sums.bytes()), new RepairReport.Brakes(limitOfAll(at), restedNanos), at);
         if (samples.isEmpty() || at - samples.getLast().at() >= SAMPLE.toNanos()) {
             samples.add(new Sample(at, sums));
             while (samples.size() > 2 && at - samples.getFirst().at() > SHORT.toNanos()) {
@@ -66,7 +74,7 @@ final class RepairRates {
         }
     }
 
-    private void add(RepairReport.Figures now, RepairReport.@org.jspecify.annotations.Nullable Figures before) {
+    private void add(RepairReport.Figures now, RepairReport.@Nullable Figures before) {
         Map<DiskId, RepairReport.DiskWork> disks = new HashMap<>(sums.disks());
         for (RepairReport.DiskWork work : now.disks()) {
             RepairReport.DiskWork old = before == null
@@ -101,8 +109,17 @@ final class RepairRates {
         return alive(now).stream().map(seen -> seen.figures().pace()).filter(pace -> !pace.isEmpty()).findFirst();
     }
 
-    private java.util.List<Seen> alive(long now) {
-        return workers.values().stream().filter(seen -> now - seen.at() < SILENT.toNanos()).toList();
+    private List<Seen> alive(long now) { return workers.values().stream().filter(seen -> now - seen.at() < SILENT.toNanos()).toList(); }
+
+    /** Those that have made shards lately. */
+    private List<Seen> working(long now) {
+        return workers.values().stream().filter(seen -> seen.madeAt().stream().anyMatch(at -> now - at < SILENT.toNanos())).toList();
+    }
+
+    /** Bytes a second; 0 if one of them has none. */
+    private long limitOfAll(long now) {
+        List<Long> limits = working(now).stream().map(seen -> seen.figures().brakes().bytesPerSecond()).toList();
+        return limits.contains(0L) ? 0 : limits.stream().mapToLong(Long::longValue).sum();
     }
 
     /** Per second over the last seconds; all zero where there are no two samples. */
@@ -127,12 +144,10 @@ final class RepairRates {
 
     /** Until all that is made; empty where there is nothing to make, or nothing is made. */
     Optional<Long> etaSeconds(Volume left, long now) {
-        // Small shards that are held back by a limit look like those of a disk that seeks, whose large ones would be cheap.
-        long atTheLimit = limit == 0 ? 0 : Math.ceilDiv(left.bytes(), limit);
-        return left.shards() == 0 ? Optional.empty() : forecast.seconds(left, now).map(seconds -> Math.max(seconds, atTheLimit));
+        return left.shards() == 0 ? Optional.empty() : forecast.seconds(left, now);
     }
 
-    /** An operator's limit, 0 for none. */
+    /** An operator's limit, 0 for none: what was learnt under another is forgotten. */
     void limitIs(long bytesPerSecond) {
         if (bytesPerSecond != limit) {
             limit = bytesPerSecond;

@@ -3,6 +3,7 @@ package io.objectio.meta.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.meta.state.Volume;
+import io.objectio.protocol.meta.RepairReport;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,17 +36,32 @@ class RepairForecastTest {
         double seconds(long bytes) { return shard + oneByte * bytes; }
     }
 
+    /** limit: bytes a second, 0 for none; share: of the time in which it does not pause for clients. */
+    enum Brake {
+        NONE(0, 1), LOW_LIMIT(10 << 20, 1), HIGH_LIMIT(150 << 20, 1), PAUSES(0, 0.25), LIMIT_AND_PAUSES(10 << 20, 0.5);
+
+        private final long limit;
+        private final double share;
+
+        Brake(long limit, double share) {
+            this.limit = limit;
+            this.share = share;
+        }
+
+        double seconds(Disk disk, long bytes) { return Math.max(disk.seconds(bytes) / share, limit == 0 ? 0 : (double) bytes / limit); }
+    }
+
     enum Mix {
         SMALL_ONLY, LARGE_ONLY, MIXED, SMALL_FIRST, LARGE_FIRST;
 
         /** Shard lengths of one group's calls, in the order in which they are made. */
-        List<Long> group(Disk disk, double seconds, Random random) {
+        List<Long> group(Disk disk, Brake brake, double seconds, Random random) {
             List<Long> lengths = new ArrayList<>();
             double small = this == LARGE_ONLY ? 0 : this == SMALL_ONLY ? seconds : seconds / 2;
-            for (int i = 0; i < small / CALL / disk.seconds(SMALL); i++) {
+            for (int i = 0; i < small / CALL / brake.seconds(disk, SMALL); i++) {
                 lengths.add(SMALL);
             }
-            for (int i = 0; i < (seconds - small) / CALL / disk.seconds(LARGE); i++) {
+            for (int i = 0; i < (seconds - small) / CALL / brake.seconds(disk, LARGE); i++) {
                 lengths.add(LARGE);
             }
             if (this == MIXED) {
@@ -58,13 +74,13 @@ class RepairForecastTest {
     }
 
     /** A disk is repaired, some groups at a time, and clients take more or less of the machine meanwhile. */
-    private static List<String> wrong(Disk disk, Mix mix, long seed, double minutes) {
+    private static List<String> wrong(Disk disk, Brake brake, Mix mix, long seed, double minutes) {
         Random random = new Random(seed);
         List<List<Long>> groups = new ArrayList<>();
         long shards = 0;
         long bytes = 0;
         for (int i = 0; i < GROUPS; i++) {
-            List<Long> group = new ArrayList<>(mix.group(disk, minutes * 60 / GROUPS, random));
+            List<Long> group = new ArrayList<>(mix.group(disk, brake, minutes * 60 / GROUPS, random));
             shards += (long) CALL * group.size();
             bytes += CALL * group.stream().mapToLong(Long::longValue).sum();
             groups.add(group);
@@ -74,6 +90,7 @@ class RepairForecastTest {
         RepairForecast forecast = new RepairForecast();
         List<long[]> said = new ArrayList<>();
         double now = 0;
+        double rested = 0;
         double told = 0;
         double firstSmall = Double.MAX_VALUE;
         int[] next = new int[GROUPS];
@@ -84,12 +101,14 @@ class RepairForecastTest {
                     long length = groups.get(turn).get(next[turn]++);
                     firstSmall = length == SMALL ? Math.min(firstSmall, now) : firstSmall;
                     made = made.plus(new Volume(CALL, CALL * length));
-                    now += CALL * disk.seconds(length) * (0.7 + 0.6 * random.nextDouble());
+                    double luck = 0.7 + 0.6 * random.nextDouble();
+                    now += CALL * brake.seconds(disk, length) * luck;
+                    rested += CALL * disk.seconds(length) * luck * (1 / brake.share - 1);
                 }
             }
             if (now - told >= 0.5) {
                 told = now;
-                forecast.made(made, (long) (now * SECOND));
+                forecast.made(made, new RepairReport.Brakes(brake.limit, (long) (rested * SECOND)), (long) (now * SECOND));
                 long at = (long) now;
                 forecast.seconds(whole.minus(made), (long) (now * SECOND)).ifPresent(eta -> said.add(new long[]{at, eta}));
             }
@@ -105,11 +124,13 @@ class RepairForecastTest {
 
     @ParameterizedTest
     @EnumSource(Mix.class)
-    @DisplayName("S30: from one minute on it says the end within 30 %, whatever sizes come when")
+    @DisplayName("S30: from one minute on it says the end within 30 %, whatever sizes come when, and whatever holds repair back")
     void foretellsTheEndOfEachMix(Mix mix) {
         for (Disk disk : Disk.values()) {
-            for (double minutes : new double[]{2, 4, 15}) {
-                assertThat(wrong(disk, mix, 7, minutes)).as(disk + ", " + minutes + " minutes").isEmpty();
+            for (Brake brake : Brake.values()) {
+                for (double minutes : new double[]{2, 4, 15}) {
+                    assertThat(wrong(disk, brake, mix, 7, minutes)).as(disk + ", " + brake + ", " + minutes + " minutes").isEmpty();
+                }
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.objectio.meta.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.NodeId;
@@ -15,12 +16,17 @@ class RepairRatesTest {
     private static final NodeId ONE = new NodeId("repair1");
     private static final DiskId DISK = new DiskId(1, 1);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
+    private static final long SMALL = 16 << 10;
 
     private final RepairRates rates = new RepairRates();
 
     private static RepairReport.Figures figures(long run, long objects) {
         return new RepairReport.Figures(run, objects, objects, objects * 64, objects * 16, 0, 3,
-                List.of(new RepairReport.DiskWork(DISK, objects, objects * 16)), "pace");
+                List.of(new RepairReport.DiskWork(DISK, objects, objects * 16)), "pace", RepairReport.Brakes.NONE);
+    }
+
+    private static RepairReport.Figures small(long shards, RepairReport.Brakes brakes) {
+        return new RepairReport.Figures(1, shards, shards, 4 * SMALL * shards, SMALL * shards, 0, 3, List.of(), "pace", brakes);
     }
 
     @Test
@@ -40,18 +46,33 @@ class RepairRatesTest {
     }
 
     @Test
-    @DisplayName("S30: large shards behind small ones take as long as an operator's limit says")
+    @DisplayName("S30: large shards behind small ones take as long as the limits of the workers that work say")
     void foretellsNoEndBeforeTheLimitAllowsIt() {
-        long limit = 12 << 20;
-        rates.limitIs(limit);
+        long limit = 6 << 20;
         rates.queueIs(50_000);
         for (int second = 0; second <= 60; second++) {
-            long shards = second * limit / (64 << 10);
-            rates.report(ONE, new RepairReport.Figures(1, shards, shards, 4 * second * limit, second * limit, 0, 3, List.of(), "pace"),
-                    second * SECOND);
+            long shards = second * limit / SMALL;
+            RepairReport.Figures figures = small(shards, new RepairReport.Brakes(limit, 0));
+            rates.report(ONE, figures, second * SECOND);
+            rates.report(new NodeId("repair2"), figures, second * SECOND);
+            rates.report(new NodeId("idle"), small(0, new RepairReport.Brakes(limit, 0)), second * SECOND);
         }
 
         assertThat(rates.etaSeconds(new Volume(360, 720 << 20), 60 * SECOND)).hasValue(60L);
+    }
+
+    @Test
+    @DisplayName("S30: pauses for clients will slow large shards as they have slowed small ones")
+    void takesPausesForNoCostOfSmallShards() {
+        RepairRates unhindered = new RepairRates();
+        for (int second = 0; second <= 60; second++) {
+            unhindered.report(ONE, small(second * 2_000L, RepairReport.Brakes.NONE), second * SECOND);
+            rates.report(ONE, small(second * 500L, new RepairReport.Brakes(0, second * SECOND * 3 / 4)), second * SECOND);
+        }
+
+        Volume large = new Volume(5_000, 10_000L << 20);
+        assertThat(rates.etaSeconds(large, 60 * SECOND).orElseThrow())
+                .isCloseTo(4 * unhindered.etaSeconds(large, 60 * SECOND).orElseThrow(), withinPercentage(3));
     }
 
     @Test

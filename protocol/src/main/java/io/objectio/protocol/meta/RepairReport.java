@@ -20,8 +20,18 @@ public final class RepairReport {
      * @param pace     why it goes as fast as it goes, for people
      */
     public record Figures(long run, long shards, long objects, long bytesRead, long bytesWritten, long unrepairable, int inFlight,
-            List<DiskWork> disks, String pace) {
+            List<DiskWork> disks, String pace, Brakes brakes) {
         public Figures { disks = List.copyOf(disks); }
+    }
+
+    /**
+     * What keeps a worker from going as fast as the disks could, which its rates do not show.
+     *
+     * @param bytesPerSecond the most that it may write now, by an operator's word and its configuration; 0: no limit
+     * @param restedNanos    of pauses between calls for the sake of clients, since its start
+     */
+    public record Brakes(long bytesPerSecond, long restedNanos) {
+        public static final Brakes NONE = new Brakes(0, 0);
     }
 
     /** What one disk received since the worker's start. */

@@ -59,7 +59,8 @@ final class MessageTypes {
     static final int GET_PARTS = 0x0350;
     static final int LIST_SPARSE = 0x0351;
 
-    static final int LEASE_REPAIR = 0x031f;
+    /** 0x031f was this message without its brakes. */
+    static final int LEASE_REPAIR = 0x0323;
     static final int LIST_REPAIR_BLOBS = 0x0320;
     static final int GET_REPAIR_BLOBS = 0x0321;
     static final int COMPARE_INVENTORY = 0x033f;

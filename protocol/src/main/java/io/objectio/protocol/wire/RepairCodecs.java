@@ -128,7 +128,7 @@ final class RepairCodecs {
                 .i64(figures.unrepairable()).i32(figures.inFlight()).list(figures.disks(), (field, disk) -> {
                     Fields.putDisk(field, disk.disk());
                     field.i64(disk.shards()).i64(disk.bytes());
-                }).text(figures.pace());
+                }).text(figures.pace()).i64(figures.brakes().bytesPerSecond()).i64(figures.brakes().restedNanos());
     }
 
     private static RepairReport.Figures getFigures(FieldReader in) {
@@ -144,7 +144,10 @@ final class RepairCodecs {
             long received = field.i64();
             return new RepairReport.DiskWork(disk, received, field.i64());
         });
-        return new RepairReport.Figures(run, shards, objects, bytesRead, bytesWritten, unrepairable, inFlight, disks, in.text());
+        String pace = in.text();
+        long limit = in.i64();
+        return new RepairReport.Figures(run, shards, objects, bytesRead, bytesWritten, unrepairable, inFlight, disks, pace,
+                new RepairReport.Brakes(limit, in.i64()));
     }
 
     private static void putEnded(FieldWriter out, RepairReport.Ended ended) {

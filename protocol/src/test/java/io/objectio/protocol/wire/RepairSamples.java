@@ -36,7 +36,7 @@ final class RepairSamples {
         RepairReport.Shard mended = new RepairReport.Shard(PG, BLOB, 2, List.of(0, 1, 3, 4), Optional.of(DISK), "", false);
         RepairReport.Shard lost = new RepairReport.Shard(PG, BLOB, 3, List.of(), Optional.empty(), "3 good shards, 4 are needed", true);
         RepairReport.Figures figures = new RepairReport.Figures(77, 5, 4, 100, 25, 1, 3, List.of(new RepairReport.DiskWork(DISK, 5, 25)),
-                "at its limit");
+                "at its limit", new RepairReport.Brakes(1 << 20, 750));
         PgRow group = new PgRow(PG, CodingScheme.RS_4_2, Epoch.of(1, 4),
                 IntStream.range(0, 6).mapToObj(i -> Slot.of(new DiskId(i, i))).toList());
         MetaResponse.BlobRow row = new MetaResponse.BlobRow(PG, Epoch.of(1, 4), BLOB, 1 << 20, 0xcafebabe, CrcList.of(1, 2, 3, 4, 5, 6),

@@ -2,16 +2,30 @@ package io.objectio.repair.budget;
 
 import io.objectio.protocol.osd.OsdResponse.Foreground;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
 
 /**
  * How many calls run at a time: as many as the config allows while clients are served as fast as when repair rests, fewer while they wait, and
  * never none.
  *
- * <p>The measure is what OSDs say with each answer: the p99 of gateways' newest requests, of a few seconds. What was usual before repair began is
- * remembered as quiet. Above {@value #BEND_FACTOR} times that the level falls, by a quarter or by half, and then rests until the measure can show
- * what that did: with falls that come faster than the measure sees, one slow second stopped repair for ten. Else it climbs by a call a second, or
- * with each answer where no client is. Below one call the level is a share of time: a pause follows each call. What can lose nothing more is not
- * slowed below one call. Threads: any, under its lock. Time comes with the calls.
+ * <p>The measure is what OSDs say with each answer: the p99 of gateways' newest requests, of a few seconds. What was usual at each of them before
+ * repair began is remembered as quiet; one that is above {@value #BEND_FACTOR} times that complains.
+ *
+ * <pre>
+ * an answer                       the level
+ * complains with a new number     falls by a quarter or by half, then rests until the measure can show what that did
+ * complains as before             stays: a p99 is the time of one request, and where requests are few an OSD remembers it for ten seconds
+ * other, many OSDs complain       stays
+ * other                           climbs by a call a second; with each answer where no OSD has clients
+ * </pre>
+ *
+ * <p>Below one call the level is a share of time: a pause follows each call. What can lose nothing more is not slowed below one call. Threads: any,
+ * under its lock. Time comes with the calls.
  */
 public final class Pace {
     /** Clients may wait this much longer than in quiet times before repair gives way; twice is what they are promised. */
@@ -34,43 +48,67 @@ public final class Pace {
     private static final int UNKNOWN_MICROS = 50_000;
     /** How far the memory of quiet times moves with a new look. */
     private static final double QUIET_WEIGHT = 0.2;
-    /** What OSDs remember of clients' requests where many come: sooner, a fall cannot be seen in their figures. */
-    private static final long FALL_EVERY_NANOS = Duration.ofSeconds(2).toNanos();
+    /** What OSDs remember of clients' requests where many come: sooner, a fall cannot be seen in their figures. So long a word of theirs holds. */
+    private static final long WORD_NANOS = Duration.ofSeconds(2).toNanos();
+    /** Of a hundred OSDs some always complain, by chance. */
+    private static final double MANY = 0.25;
+    private static final int MAX_HEARD = 256;
     /** Longer pauses between answers say nothing of what clients bear. */
     private static final double MAX_STEP_SECONDS = 0.5;
+    private static final long NEVER = Long.MIN_VALUE;
+
+    private record Word(long at, boolean complains, int micros, double quietMicros) {}
 
     private final int maxCalls;
+    /** The newest p99s above the bound. */
+    private final SequencedSet<Integer> heard = new LinkedHashSet<>();
+    /** By OSD, as their disks differ. */
+    private final Map<String, Double> quietMicros = new HashMap<>();
+    /** The last one of each OSD that has clients. */
+    private final Map<String, Word> words = new HashMap<>();
     private double level;
-    private double quietMicros;
-    private long fellAt = Long.MIN_VALUE;
-    private long climbedAt = Long.MIN_VALUE;
-    private int lastMicros;
+    private long fellAt = NEVER;
+    private long answeredAt = NEVER;
 
     public Pace(int maxCalls) {
         this.maxCalls = maxCalls;
         this.level = Math.max(1, maxCalls * FIRST_SHARE);
     }
 
-    /** An answer came while repair had done nothing for some seconds, or its first: what clients see now is the quiet they are used to. */
-    public synchronized void quiet(Foreground seen) {
+    /** An OSD's first answer after repair had rested: what its clients have seen lately is the quiet they are used to. */
+    public synchronized void quiet(String osd, Foreground seen) {
         if (seen.samples() >= MIN_SAMPLES) {
-            quietMicros = quietMicros == 0 ? seen.p99Micros() : quietMicros + QUIET_WEIGHT * (seen.p99Micros() - quietMicros);
+            quietMicros.merge(osd, (double) seen.p99Micros(), (before, now) -> before + QUIET_WEIGHT * (now - before));
         }
     }
 
-    /** An answer came while repair runs. */
-    public synchronized void answered(Foreground seen, long now) {
-        lastMicros = seen.samples() >= MIN_SAMPLES ? seen.p99Micros() : 0;
-        double bound = quietMicros == 0 ? UNKNOWN_MICROS : Math.max(FLOOR_MICROS, BEND_FACTOR * quietMicros);
-        double seconds = climbedAt == Long.MIN_VALUE ? 0 : Math.min(MAX_STEP_SECONDS, (now - climbedAt) / 1e9);
-        climbedAt = now;
-        if (lastMicros == 0) {
+    /** An answer came while repair runs. An OSD that had no clients in quiet times is held to the slowest of the others. */
+    public synchronized void answered(String osd, Foreground seen, long now) {
+        double quiet = Optional.ofNullable(quietMicros.get(osd)).or(() -> quietMicros.values().stream().max(Double::compare)).orElse(0.0);
+        double bound = quiet == 0 ? UNKNOWN_MICROS : Math.max(FLOOR_MICROS, BEND_FACTOR * quiet);
+        double seconds = answeredAt == NEVER ? 0 : Math.min(MAX_STEP_SECONDS, (now - answeredAt) / 1e9);
+        answeredAt = now;
+        words.values().removeIf(word -> now - word.at() >= WORD_NANOS);
+        boolean complains = seen.samples() >= MIN_SAMPLES && seen.p99Micros() > bound;
+        if (seen.samples() >= MIN_SAMPLES) {
+            words.put(osd, new Word(now, complains, seen.p99Micros(), quiet));
+        }
+        if (complains) {
+            fall(seen.p99Micros(), bound, now);
+        } else if (words.isEmpty()) {
             level = Math.min(maxCalls, level + CLIMB_ALONE);
-        } else if (lastMicros <= bound) {
+        } else if (words.values().stream().filter(Word::complains).count() < MANY * words.size()) {
             level = Math.min(maxCalls, level + seconds * CLIMB_PER_SECOND);
-        } else if (fellAt == Long.MIN_VALUE || now - fellAt >= FALL_EVERY_NANOS) {
-            level = Math.max(LEAST, level * (lastMicros > 2 * bound ? DEEP_FALL : FALL));
+        }
+    }
+
+    private void fall(int micros, double bound, long now) {
+        if (heard.add(micros) && (fellAt == NEVER || now - fellAt >= WORD_NANOS)) {
+            level = Math.max(LEAST, level * (micros > 2 * bound ? DEEP_FALL : FALL));
             fellAt = now;
+        }
+        if (heard.size() > MAX_HEARD) {
+            heard.removeFirst();
         }
     }
 
@@ -87,11 +125,9 @@ public final class Pace {
         if (level >= maxCalls) {
             return "at its limit of " + maxCalls + " calls at a time";
         }
-        if (fellAt == Long.MIN_VALUE) {
-            return String.format("climbing as clients bear it; %.1f of %d calls at a time", level, maxCalls);
-        }
-        return String.format("gives way to clients: their p99 is %.1f ms, quiet it was %.1f ms; %.1f of %d calls at a time",
-                lastMicros / 1e3,
-                quietMicros / 1e3, level, maxCalls);
+        return words.values().stream().filter(Word::complains).max(Comparator.comparingInt(Word::micros))
+                .map(word -> String.format("gives way to clients: their p99 is %.1f ms, quiet it was %.1f ms", word.micros() / 1e3,
+                        word.quietMicros() / 1e3))
+                .orElse("climbing as clients bear it") + String.format("; %.1f of %d calls at a time", level, maxCalls);
     }
 }

@@ -13,6 +13,11 @@ public final class RateLimit {
 
     public void limit(long perSecond) { bytesPerSecond = perSecond; }
 
+    public long limit() { return bytesPerSecond; }
+
+    /** Was there a debt at any time since then? */
+    public boolean usedSince(long then) { return used && freeAt - then > 0; }
+
     /** Nanoseconds until somebody may go; 0: now. */
     public long waitNanos(long now) {
         return bytesPerSecond == 0 || !used ? 0 : Math.max(0, freeAt - now);

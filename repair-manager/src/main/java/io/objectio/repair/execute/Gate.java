@@ -2,12 +2,14 @@ package io.objectio.repair.execute;
 
 import io.objectio.common.id.DiskId;
 import io.objectio.common.time.Ticker;
+import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.osd.OsdResponse.Foreground;
 import io.objectio.repair.budget.RepairConfig;
 import io.objectio.repair.budget.Pace;
 import io.objectio.repair.budget.RateLimit;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +27,8 @@ final class Gate {
     /** Repair has rested for as long as OSDs remember clients' requests: what they say then is quiet. */
     private static final long RESTED_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long STILL_QUIET_NANOS = Duration.ofSeconds(2).toNanos();
+    /** A disk that got nothing for so long is no target any more. */
+    private static final long TARGET_NANOS = Duration.ofSeconds(10).toNanos();
 
     /** A disk that failed: how often in a row, until when it is left alone, and why. */
     private record Ban(int failures, long until, String why) {}
@@ -33,19 +37,21 @@ final class Gate {
     final class Pass {
         private final Set<DiskId> disks;
         private final boolean endangered;
-        private final boolean first;
         private final long since;
 
-        private Pass(Set<DiskId> disks, boolean endangered, boolean first, long since) {
+        private Pass(Set<DiskId> disks, boolean endangered, long since) {
             this.disks = disks;
             this.endangered = endangered;
-            this.first = first;
             this.since = since;
         }
 
-        /** The call has ended; with what its OSD says of clients, if it answered. */
-        void end(Optional<Foreground> seen) {
-            ended(this, seen);
+        /** The call has ended without a word of clients. */
+        void end() { ended(this); }
+
+        /** The call has ended, and the OSD at that address says this of its clients. */
+        void end(String osd, Foreground seen) {
+            heard(osd, seen, since);
+            ended(this);
         }
     }
 
@@ -57,12 +63,15 @@ final class Gate {
     private final Map<DiskId, Integer> running = new HashMap<>();
     private final Map<DiskId, RateLimit> rates = new HashMap<>();
     private final Map<DiskId, Ban> bans = new HashMap<>();
+    /** OSDs that have answered since repair last rested. */
+    private final Set<String> answered = new HashSet<>();
     private final RateLimit rate;
     private int calls;
     private long endedAt;
-    private boolean everEnded;
     private long restUntil;
     private boolean resting;
+    private long restedNanos;
+    private boolean lastEndangered;
     private boolean paused;
 
     Gate(RepairConfig config, Ticker ticker) {
@@ -78,8 +87,27 @@ final class Gate {
         try {
             paused = pausedNow;
             long own = config.bytesPerSecond().bytesPerSecond();
-            rate.limit(bytesPerSecond == 0 ? own : own == 0 ? bytesPerSecond : Math.min(own, bytesPerSecond));
+            rate.limit(lower(own, bytesPerSecond));
             changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Of two limits, where 0 is none. */
+    private static long lower(long one, long other) {
+        return one == 0 || other == 0 ? Math.max(one, other) : Math.min(one, other);
+    }
+
+    /** The limit for a disk counts once for each disk that was written to lately. */
+    RepairReport.Brakes brakes() {
+        lock.lock();
+        try {
+            long since = ticker.nanos() - TARGET_NANOS;
+            long ofDisks = lastEndangered
+                    ? 0
+                    : rates.values().stream().filter(one -> one.usedSince(since)).mapToLong(RateLimit::limit).sum();
+            return new RepairReport.Brakes(lower(rate.limit(), ofDisks), restedNanos);
         } finally {
             lock.unlock();
         }
@@ -113,14 +141,17 @@ final class Gate {
                 }
                 boolean room = bytes.keySet().stream().allMatch(one -> running.getOrDefault(one, 0) < config.callsPerDisk());
                 if (wait <= 0 && room && calls < pace.calls()) {
-                    boolean first = calls == 0 && (!everEnded || now - endedAt > RESTED_NANOS);
+                    if (calls == 0 && now - endedAt > RESTED_NANOS) {
+                        answered.clear();
+                    }
                     calls++;
+                    lastEndangered = endangered;
                     bytes.forEach((one, length) -> {
                         running.merge(one, 1, Integer::sum);
                         ofDisk(one).went(length, now);
                     });
                     rate.went(bytes.values().stream().mapToLong(Long::longValue).sum(), now);
-                    return Optional.of(new Pass(Set.copyOf(bytes.keySet()), endangered, first, now));
+                    return Optional.of(new Pass(Set.copyOf(bytes.keySet()), endangered, now));
                 }
                 long _ = changed.awaitNanos(wait > 0 ? wait : TimeUnit.SECONDS.toNanos(1));
             }
@@ -133,24 +164,31 @@ final class Gate {
         return rates.computeIfAbsent(disk, _ -> new RateLimit(config.bytesPerSecondPerDisk().bytesPerSecond()));
     }
 
-    private void ended(Pass pass, Optional<Foreground> seen) {
+    private void heard(String osd, Foreground seen, long calledAt) {
+        lock.lock();
+        try {
+            long now = ticker.nanos();
+            if (answered.add(osd) && now - calledAt < STILL_QUIET_NANOS) {
+                pace.quiet(osd, seen);
+            } else {
+                pace.answered(osd, seen, now);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void ended(Pass pass) {
         lock.lock();
         try {
             long now = ticker.nanos();
             calls--;
             pass.disks.forEach(disk -> running.merge(disk, -1, Integer::sum));
             endedAt = now;
-            everEnded = true;
-            seen.ifPresent(foreground -> {
-                if (pass.first && now - pass.since < STILL_QUIET_NANOS) {
-                    pace.quiet(foreground);
-                } else {
-                    pace.answered(foreground, now);
-                }
-            });
             Duration rest = pace.rest(Duration.ofNanos(now - pass.since), pass.endangered);
             resting = !rest.isZero();
             restUntil = now + rest.toNanos();
+            restedNanos += rest.toNanos();
             changed.signalAll();
         } finally {
             lock.unlock();

@@ -115,7 +115,7 @@ final class Rebuilding {
         return rpc.call(batch.address(), request, config.deadline()).handle((answer, failure) -> {
             figures.ended(objects);
             if (failure != null) {
-                pass.end(Optional.empty());
+                pass.end();
                 refused(batch, String.valueOf(failure.getMessage()), made);
             } else {
                 answered(batch, answer, pass, scheme, made);
@@ -126,14 +126,14 @@ final class Rebuilding {
 
     private void answered(Batch batch, Message answer, Gate.Pass pass, CodingScheme scheme, Map<Key, Made> made) {
         if (answer instanceof OsdResponse.Rebuilt(var results, var foreground) && results.size() == batch.plans().size()) {
-            pass.end(Optional.of(foreground));
+            pass.end(batch.address(), foreground);
             for (int i = 0; i < results.size(); i++) {
                 taken(batch.plans().get(i), results.get(i), scheme, made);
             }
             return;
         }
         answer.payload().release();
-        pass.end(Optional.empty());
+        pass.end();
         if (answer instanceof OsdResponse.Refused(var reason, var message)) {
             if (targetsFault(reason)) {
                 gate.failed(batch.disk(), reason + ": " + message);

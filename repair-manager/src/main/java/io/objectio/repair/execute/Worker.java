@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -78,6 +79,9 @@ public final class Worker implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
+            } catch (RejectedExecutionException e) {
+                log.debug("a task came while the repair manager stopped", e);
+                return;
             } catch (RuntimeException e) {
                 log.error("the repair loop failed, it goes on", e);
                 waitOnce();
@@ -104,7 +108,7 @@ public final class Worker implements AutoCloseable {
         }
         int want = Math.max(0, tools.config().tasks() - held.size());
         MetaResponse.RepairLeased leased = tools.meta().lease(new MetaRequest.LeaseRepair(node,
-                figures.report(run, held.isEmpty() ? "" : tools.gate().reason()), holding, telling, want));
+                figures.report(run, held.isEmpty() ? "" : tools.gate().reason(), tools.gate().brakes()), holding, telling, want));
         synchronized (endedLock) {
             ended.removeAll(telling);
         }

@@ -48,11 +48,11 @@ public final class WorkerFigures {
 
     public long unrepairableCount() { return unrepairable.get(); }
 
-    RepairReport.Figures report(long run, String pace) {
+    RepairReport.Figures report(long run, String pace, RepairReport.Brakes brakes) {
         List<RepairReport.DiskWork> work = disks.entrySet().stream().sorted(Map.Entry.comparingByKey())
                 .map(entry -> new RepairReport.DiskWork(entry.getKey(), entry.getValue().shards().get(), entry.getValue().bytes().get()))
                 .toList();
         return new RepairReport.Figures(run, shards.get(), objects.get(), bytesRead.get(), bytesWritten.get(), unrepairable.get(),
-                inFlight.get(), work, pace);
+                inFlight.get(), work, pace, brakes);
     }
 }

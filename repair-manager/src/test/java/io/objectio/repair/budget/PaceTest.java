@@ -9,14 +9,29 @@ import org.junit.jupiter.api.Test;
 
 class PaceTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
+    private static final String OSD = "osd1:9200";
+
     private final Pace pace = new Pace(8);
 
-    private static Foreground p99(int millis) { return new Foreground(3, 500, 1000, millis * 1000); }
+    private int requests;
+
+    /** Of another request each time. */
+    private Foreground p99(int millis) {
+        return new Foreground(3, 500, 1000, millis * 1000 + requests++ % 300);
+    }
+
+    /** In the first minute. */
+    private void climbToTheLimit() {
+        pace.quiet(OSD, p99(10));
+        for (int i = 0; i < 60; i++) {
+            pace.answered(OSD, p99(12), i * SECOND);
+        }
+    }
 
     @Test
     void runsAtItsLimitWhileNobodyElseIsThere() {
         for (int i = 0; i < 100; i++) {
-            pace.answered(new Foreground(0, 0, 0, 0), i * SECOND);
+            pace.answered(OSD, new Foreground(0, 0, 0, 0), i * SECOND);
         }
 
         assertThat(pace.calls()).isEqualTo(8);
@@ -26,18 +41,15 @@ class PaceTest {
     @Test
     @DisplayName("R23: gives way while clients wait longer than in quiet times, and comes back")
     void bendsToTheForegroundAndComesBack() {
-        pace.quiet(p99(10));
-        for (int i = 0; i < 60; i++) {
-            pace.answered(p99(12), i * SECOND);
-        }
+        climbToTheLimit();
         for (int i = 60; i < 68; i++) {
-            pace.answered(p99(40), i * SECOND);
+            pace.answered(OSD, p99(40), i * SECOND);
         }
         assertThat(pace.calls()).isLessThan(3);
-        assertThat(pace.reason()).contains("40.0 ms").contains("10.0 ms");
+        assertThat(pace.reason()).contains("40.1 ms").contains("10.0 ms");
 
         for (int i = 70; i < 100; i++) {
-            pace.answered(p99(12), i * SECOND);
+            pace.answered(OSD, p99(12), i * SECOND);
         }
         assertThat(pace.calls()).isEqualTo(8);
     }
@@ -45,9 +57,9 @@ class PaceTest {
     @Test
     @DisplayName("R23: never reaches zero")
     void neverStops() {
-        pace.quiet(p99(10));
+        pace.quiet(OSD, p99(10));
         for (int i = 0; i < 1000; i++) {
-            pace.answered(p99(5000), i * SECOND);
+            pace.answered(OSD, p99(5000), i * SECOND);
         }
 
         assertThat(pace.calls()).isEqualTo(1);
@@ -56,9 +68,9 @@ class PaceTest {
 
     @Test
     void whatCanLoseNothingMoreIsNotMadeToRest() {
-        pace.quiet(p99(10));
+        pace.quiet(OSD, p99(10));
         for (int i = 0; i < 1000; i++) {
-            pace.answered(p99(5000), i * SECOND);
+            pace.answered(OSD, p99(5000), i * SECOND);
         }
 
         assertThat(pace.rest(Duration.ofMillis(100), true)).isZero();
@@ -66,10 +78,10 @@ class PaceTest {
 
     @Test
     void fewRequestsAndFastOnesSayNothing() {
-        pace.quiet(p99(1));
+        pace.quiet(OSD, p99(1));
         for (int i = 0; i < 100; i++) {
-            pace.answered(new Foreground(1, 3, 1000, 900_000), i * SECOND);
-            pace.answered(p99(4), i * SECOND);
+            pace.answered(OSD, new Foreground(1, 3, 1000, 900_000), i * SECOND);
+            pace.answered(OSD, p99(4), i * SECOND);
         }
 
         assertThat(pace.calls()).isEqualTo(8);
@@ -81,7 +93,7 @@ class PaceTest {
         assertThat(pace.calls()).isEqualTo(2);
         assertThat(pace.reason()).isEqualTo("climbing as clients bear it; 2.7 of 8 calls at a time");
 
-        pace.answered(p99(1), SECOND);
+        pace.answered(OSD, p99(1), SECOND);
 
         assertThat(pace.calls()).isEqualTo(2);
     }
@@ -89,22 +101,78 @@ class PaceTest {
     @Test
     @DisplayName("R23: one slow second among the newest requests costs one step, not all the steps that its answers could be counted as")
     void fallsOnceForWhatItsMeasureShowsForSeconds() {
-        pace.quiet(p99(10));
-        for (int i = 0; i < 60; i++) {
-            pace.answered(p99(12), i * SECOND);
-        }
+        climbToTheLimit();
         for (int i = 0; i < 100; i++) {
-            pace.answered(p99(20), 60 * SECOND + i * SECOND / 100);
+            pace.answered(OSD, p99(20), 60 * SECOND + i * SECOND / 100);
         }
 
         assertThat(pace.calls()).isEqualTo(6);
     }
 
     @Test
-    void climbsByTimeAndNotByAnswersWhereClientsAre() {
-        pace.quiet(p99(10));
+    @DisplayName("R23: a slow moment that an OSD with few requests remembers for ten seconds costs one step, not five")
+    void fallsOnceForTheSameRequest() {
+        climbToTheLimit();
+        Foreground remembered = p99(20);
+        for (int i = 0; i < 100; i++) {
+            pace.answered(OSD, remembered, 60 * SECOND + i * SECOND / 10);
+        }
+
+        assertThat(pace.calls()).isEqualTo(6);
+    }
+
+    @Test
+    @DisplayName("R23: gives way to the clients of one OSD of four")
+    void oneSlowOsdIsNotOutvoted() {
+        climbToTheLimit();
+        for (int i = 0; i < 200; i++) {
+            pace.answered("osd" + i % 4, p99(i % 4 == 0 ? 20 : 10), 60 * SECOND + i * SECOND / 10);
+        }
+
+        assertThat(pace.calls()).isOne();
+    }
+
+    @Test
+    @DisplayName("R23: of a hundred OSDs some are always slow, and repair goes on")
+    void fewOfManyDoNotBringItToItsSlowest() {
+        climbToTheLimit();
+        for (int i = 0; i < 6_000; i++) {
+            pace.answered("osd" + i % 100, p99(i % 20 == 0 ? 20 : 10), 60 * SECOND + i * SECOND / 100);
+        }
+
+        assertThat(pace.calls()).isGreaterThanOrEqualTo(5);
+    }
+
+    @Test
+    @DisplayName("R23: an OSD whose disks are always slow does not keep repair at its slowest")
+    void eachOsdIsHeldToItsOwnQuietTimes() {
+        pace.quiet(OSD, p99(10));
+        pace.quiet("spinning", p99(80));
+        for (int i = 0; i < 60; i++) {
+            pace.answered(OSD, p99(12), i * SECOND);
+            pace.answered("spinning", p99(100), i * SECOND);
+        }
+        assertThat(pace.calls()).isEqualTo(8);
+
+        pace.answered(OSD, p99(20), 60 * SECOND);
+        assertThat(pace.calls()).isEqualTo(6);
+    }
+
+    @Test
+    void anOsdWithoutClientsDoesNotSpeakForThoseWithSome() {
+        pace.quiet(OSD, p99(10));
         for (int i = 0; i < 1000; i++) {
-            pace.answered(p99(12), i * SECOND / 1000);
+            pace.answered("osd" + i % 2, i % 2 == 0 ? p99(12) : new Foreground(0, 0, 0, 0), i * SECOND / 1000);
+        }
+
+        assertThat(pace.calls()).isEqualTo(3);
+    }
+
+    @Test
+    void climbsByTimeAndNotByAnswersWhereClientsAre() {
+        pace.quiet(OSD, p99(10));
+        for (int i = 0; i < 1000; i++) {
+            pace.answered(OSD, p99(12), i * SECOND / 1000);
         }
 
         assertThat(pace.calls()).isEqualTo(3);

@@ -1,0 +1,86 @@
+package io.objectio.repair.execute;
+
+import static io.objectio.repair.execute.FakeCluster.disk;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.config.ByteRate;
+import io.objectio.common.config.ByteSize;
+import io.objectio.protocol.osd.OsdResponse.Foreground;
+import io.objectio.repair.budget.RepairConfig;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(10)
+class GateTest {
+    private static final Duration CALL = Duration.ofSeconds(1);
+    private static final Foreground NOBODY = new Foreground(0, 0, 0, 0);
+
+    private long now;
+
+    private Gate gate(long bytesPerSecond, long perDisk) {
+        return new Gate(new RepairConfig(2, 4, 2, 16, new ByteSize(1 << 20), new ByteRate(bytesPerSecond), new ByteRate(perDisk),
+                Duration.ofSeconds(5), Duration.ofSeconds(1)), () -> now);
+    }
+
+    private void call(Gate gate, int target, boolean endangered, Foreground seen) throws InterruptedException {
+        Gate.Pass pass = gate.enter(disk(target), Map.of(disk(target), 1L), endangered).orElseThrow();
+        now += CALL.toNanos();
+        pass.end("osd" + target, seen);
+    }
+
+    @Test
+    @DisplayName("S30: the limit that is told for the ETA is the lower of the configuration's and the operator's")
+    void tellsTheLowerLimit() {
+        assertThat(gate(0, 0).brakes().bytesPerSecond()).isZero();
+        Gate gate = gate(500, 0);
+        assertThat(gate.brakes().bytesPerSecond()).isEqualTo(500);
+        gate.limits(false, 900);
+        assertThat(gate.brakes().bytesPerSecond()).isEqualTo(500);
+        gate.limits(false, 300);
+        assertThat(gate.brakes().bytesPerSecond()).isEqualTo(300);
+    }
+
+    @Test
+    @DisplayName("S30: the limit for a disk counts for each disk that is written to, and not for what is endangered")
+    void addsTheLimitsOfItsTargets() throws Exception {
+        Gate gate = gate(500, 100);
+        call(gate, 7, false, NOBODY);
+        call(gate, 8, false, NOBODY);
+        assertThat(gate.brakes().bytesPerSecond()).isEqualTo(200);
+
+        now += Duration.ofMinutes(1).toNanos();
+        call(gate, 8, false, NOBODY);
+        assertThat(gate.brakes().bytesPerSecond()).isEqualTo(100);
+
+        call(gate, 8, true, NOBODY);
+        assertThat(gate.brakes().bytesPerSecond()).isEqualTo(500);
+    }
+
+    @Test
+    @DisplayName("R23: what is quiet is learnt from the first answer of each OSD")
+    void learnsQuietTimesFromEachOsd() throws Exception {
+        Gate gate = gate(0, 0);
+        call(gate, 7, false, NOBODY);
+        call(gate, 8, false, new Foreground(1, 1_000, 1_000, 10_000));
+
+        call(gate, 8, false, new Foreground(1, 1_000, 1_000, 20_000));
+
+        assertThat(gate.reason()).startsWith("gives way to clients: their p99 is 20.0 ms, quiet it was 10.0 ms");
+    }
+
+    @Test
+    @DisplayName("S30: pauses for clients are told")
+    void addsUpItsPauses() throws Exception {
+        Gate gate = gate(0, 0);
+        call(gate, 7, false, new Foreground(1, 1_000, 1_000, 10_000));
+        assertThat(gate.brakes().restedNanos()).isZero();
+
+        call(gate, 7, false, new Foreground(1, 1_000, 1_000, 500_000));
+
+        // Half of the first 1.36 calls at a time.
+        assertThat(gate.brakes().restedNanos()).isEqualTo((long) (CALL.toNanos() * (1 / 0.68 - 1)));
+    }
+}
