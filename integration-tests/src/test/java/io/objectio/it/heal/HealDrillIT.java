@@ -37,6 +37,8 @@ class HealDrillIT {
     private static final long GIVE_UP_SECONDS = 3600;
     private static final String BUCKET = "drill";
     private static final List<String> DISKS = List.of("disk1", "disk2", "disk3");
+    private static final String SLOW_DISK = "disk4";
+    private static final long SLOW_SECONDS = 100;
 
     private final int small = Integer.getInteger("objectio.drill.small", 50_000);
     private final int large = Integer.getInteger("objectio.drill.large", 500);
@@ -97,6 +99,8 @@ class HealDrillIT {
                     // The next loss is of a disk that has everything, beside one that came back and was swept.
                     Files.move(store.data().resolve(disk + ".gone"), store.data().resolve(disk));
                 }
+                rest(store);
+                healSlowly(store, bytesOfADisk);
             }
             if (Boolean.getBoolean("objectio.drill.verbose")) {
                 Files.writeString(Path.of(System.getProperty("java.io.tmpdir"), "store.log"), store.text());
@@ -127,8 +131,6 @@ class HealDrillIT {
 
     /** Says its figures; bytes made in a second, from the first shard to the last. */
     private static double heal(StandaloneProcess store, String disk, LatencyProbe probe) throws Exception {
-        double eta = -1;
-        double etaAt = -1;
         double quiet = probe.p99();
         try (RepairSamples samples = new RepairSamples(new StoreNumbers(store))) {
             double storeCpu = cpuSeconds(store.pid());
@@ -140,19 +142,7 @@ class HealDrillIT {
             // An operator's command takes a twentieth of two cores at one a second, so none is given while shards are made in the first minute.
             await().atMost(Duration.ofSeconds(GIVE_UP_SECONDS)).until(() -> samples.rests() || seconds(failed) >= 60);
             double during = probe.p99();
-            RepairFigures now = RepairFigures.of(store);
-            while (!now.whole()) {
-                assertThat(seconds(failed)).as("seconds of healing").isLessThan(GIVE_UP_SECONDS);
-                pause(1000);
-                now = RepairFigures.of(store);
-                if (Boolean.getBoolean("objectio.drill.verbose")) {
-                    System.out.printf(Locale.ROOT, "%6.1f s %s%n", seconds(failed), now);
-                }
-                if (eta < 0 && seconds(failed) >= 60 && now.etaSeconds().isPresent()) {
-                    eta = now.etaSeconds().getAsLong();
-                    etaAt = seconds(failed);
-                }
-            }
+            RepairFigures now = watchToTheEnd(store, failed);
             double took = seconds(failed);
             say("processor time of all cores", "%.0f %% the store, %.0f %% this client, %.0f %% taken by the host".formatted(
                     share(cpuSeconds(store.pid()) - storeCpu, took), share(cpuSeconds(ProcessHandle.current().pid()) - clientCpu, took),
@@ -168,13 +158,44 @@ class HealDrillIT {
             say("whole after",
                     "%.1f s, %,d objects, %,d shards, %,d MiB".formatted(took, now.completed(), last.shards(), last.written() >> 20));
             say("GET p99", "quiet %.1f ms, meanwhile %.1f ms, %.1f times (promised: 2)".formatted(quiet, during, during / quiet));
-            if (eta >= 0) {
-                double left = took - etaAt;
-                say("ETA after a minute",
-                        "%.0f s, it took %.0f s: %+.0f %% (promised: 30)".formatted(eta, left, 100 * (eta - left) / left));
-            }
             return all.written() / all.seconds();
         }
+    }
+
+    /** At full speed all is over before an ETA can be judged. */
+    private static void healSlowly(StandaloneProcess store, long bytesOfADisk) throws Exception {
+        String limit = bytesOfADisk / SLOW_SECONDS / 1024 + "KiB/s";
+        System.out.println("-- " + SLOW_DISK + " is lost, with a limit of " + limit);
+        assertThat(OperatorCli.run(store, "repair", "throttle", limit).exitCode()).isZero();
+        long failed = Ticker.system().nanos();
+        Files.move(store.data().resolve(SLOW_DISK), store.data().resolve(SLOW_DISK + ".gone"));
+        RepairFigures.awaitLoss(store, SLOW_DISK, Duration.ofSeconds(60));
+        watchToTheEnd(store, failed);
+        Files.move(store.data().resolve(SLOW_DISK + ".gone"), store.data().resolve(SLOW_DISK));
+    }
+
+    /** Says how good the ETA was, if it took more than a minute. */
+    private static RepairFigures watchToTheEnd(StandaloneProcess store, long failed) {
+        double eta = -1;
+        double etaAt = -1;
+        RepairFigures now = RepairFigures.of(store);
+        while (!now.whole()) {
+            assertThat(seconds(failed)).as("seconds of healing").isLessThan(GIVE_UP_SECONDS);
+            pause(1000);
+            now = RepairFigures.of(store);
+            if (Boolean.getBoolean("objectio.drill.verbose")) {
+                System.out.printf(Locale.ROOT, "%6.1f s %s%n", seconds(failed), now);
+            }
+            if (eta < 0 && seconds(failed) >= 60 && now.etaSeconds().isPresent()) {
+                eta = now.etaSeconds().getAsLong();
+                etaAt = seconds(failed);
+            }
+        }
+        if (eta >= 0) {
+            double left = seconds(failed) - etaAt;
+            say("ETA after a minute", "%.0f s, it took %.0f s: %+.0f %% (promised: 30)".formatted(eta, left, 100 * (eta - left) / left));
+        }
+        return now;
     }
 
     private void put(S3Client client, String prefix, int count, int size) throws InterruptedException {
