@@ -27,16 +27,16 @@ import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.SystemScheduler;
 import io.objectio.common.time.Ticker;
-import io.objectio.osd.disk.FailureLimits;
 import io.objectio.osd.disk.DiskFormatter;
 import io.objectio.osd.disk.DiskIo;
 import io.objectio.osd.disk.DiskRefused;
+import io.objectio.osd.disk.FailureLimits;
 import io.objectio.osd.disk.FaultyDisk;
 import io.objectio.osd.index.MemoryIndexes;
 import io.objectio.osd.index.ShardIndex;
 import io.objectio.osd.segment.LogConfig;
-import io.objectio.osd.service.Disks;
 import io.objectio.osd.service.DiskControl;
+import io.objectio.osd.service.Disks;
 import io.objectio.osd.service.OsdHandler;
 import io.objectio.osd.service.WriteFence;
 import io.objectio.osd.store.DiskStore;
@@ -55,6 +55,7 @@ import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.RebuildBlob;
 import io.objectio.protocol.osd.RebuildBlob.Place;
 import io.objectio.protocol.osd.RebuildResult;
+import io.objectio.protocol.osd.RebuildResult.TargetResult;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcPeer;
@@ -65,6 +66,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -292,6 +294,44 @@ final class RebuildFixture {
                 .isEqualTo(new ShardVerification.Intact(blob.shard(index), blob.shardLength(), blob.crcs().get(index)));
         assertThat(get(nodes.get(node).store.describe(blob.shard(index)))).isInstanceOfSatisfying(ShardLookup.Present.class,
                 present -> assertThat(present.manifest()).isEqualTo(index <= 2 ? blob.manifest() : Bytes.empty()));
+    }
+
+    static TargetResult only(RebuildResult result) {
+        assertThat(result.targets()).hasSize(1);
+        return result.targets().getFirst();
+    }
+
+    static List<Integer> without(int... lost) {
+        return IntStream.range(0, 6).filter(i -> IntStream.of(lost).noneMatch(gone -> gone == i)).boxed().toList();
+    }
+
+    /** Flips a bit of the shard's data, in its segment or its file. */
+    void damage(int node, Blob blob, int index) throws Exception {
+        Node disk = nodes.get(node);
+        ByteBuffer wanted = blob.shards().get(index);
+        byte[] start = new byte[Math.min(64, wanted.remaining())];
+        wanted.duplicate().get(start);
+        for (Path folder : List.of(Path.of("/disk/log"), Path.of(String.format("/disk/large/%02x", blob.id().counter() & 0xff)))) {
+            for (String name : disk.io.list(folder)) {
+                byte[] content = disk.io.content(folder.resolve(name));
+                int at = indexOf(content, start);
+                if (at >= 0) {
+                    content[at + 3] ^= 1;
+                    disk.io.plant(folder.resolve(name), content);
+                    return;
+                }
+            }
+        }
+        throw new AssertionError("shard not found");
+    }
+
+    private static int indexOf(byte[] content, byte[] start) {
+        for (int at = 0; at + start.length <= content.length; at++) {
+            if (Arrays.mismatch(content, at, at + start.length, start, 0, start.length) < 0) {
+                return at;
+            }
+        }
+        return -1;
     }
 
     static <T> T get(CompletableFuture<T> future) throws Exception { return future.get(30, TimeUnit.SECONDS); }

@@ -144,7 +144,7 @@ class SmallBlobsTest {
     @DisplayName("D20: a damaged shard at the second disk is put aside and made again, not taken for written")
     void mendsADamagedShardElsewhere() throws Exception {
         Blob blob = cluster.stored(1, LENGTH, 1);
-        RebuildsTest.damage(cluster, 4, blob, 4);
+        cluster.damage(4, blob, 4);
 
         List<RebuildResult> results = results(
                 List.of(cluster.wanted(blob, List.of(0, 2, 3, 5), cluster.at(1, 6), cluster.at(4, 4))));
@@ -175,7 +175,7 @@ class SmallBlobsTest {
     void leavesTheOneWithADamagedSourceToItself() throws Exception {
         List<Blob> blobs = stored(5);
         int damaged = 7;
-        RebuildsTest.damage(cluster, 0, blobs.get(damaged), 0);
+        cluster.damage(0, blobs.get(damaged), 0);
 
         List<RebuildResult> results = results(wanted(blobs, 5));
 
