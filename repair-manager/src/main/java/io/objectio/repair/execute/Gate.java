@@ -223,9 +223,20 @@ final class Gate {
     String reason() {
         lock.lock();
         try {
-            return paused
-                    ? "paused by an operator"
-                    : rate.waitNanos(ticker.nanos()) > 0 ? "at its limit of bytes per second" : pace.reason();
+            long now = ticker.nanos();
+            if (paused) {
+                return "paused by an operator";
+            }
+            if (rate.waitNanos(now) > 0) {
+                return "at its limit of bytes per second";
+            }
+            if (calls < pace.calls() && !lastEndangered && rates.values().stream().anyMatch(one -> one.waitNanos(now) > 0)) {
+                return "at its limit of bytes per second for a disk";
+            }
+            if (calls < pace.calls() && running.containsValue(config.callsPerDisk())) {
+                return "at its limit of " + config.callsPerDisk() + " calls at a time for a disk";
+            }
+            return pace.reason();
         } finally {
             lock.unlock();
         }

@@ -72,6 +72,22 @@ class GateTest {
     }
 
     @Test
+    @DisplayName("R23: where a disk's limit holds repair back, that is the reason it gives")
+    void namesTheLimitOfADisk() throws Exception {
+        Gate byBytes = gate(0, 100);
+        byBytes.enter(disk(7), Map.of(disk(7), 1_000L), false).orElseThrow().end();
+        assertThat(byBytes.reason()).isEqualTo("at its limit of bytes per second for a disk");
+
+        Gate byCalls = gate(0, 0);
+        for (int i = 0; i < 4; i++) {
+            call(byCalls, 7, false, NOBODY);
+        }
+        assertThat(byCalls.enter(disk(7), Map.of(disk(7), 1L), false)).isPresent();
+        assertThat(byCalls.enter(disk(7), Map.of(disk(7), 1L), false)).isPresent();
+        assertThat(byCalls.reason()).isEqualTo("at its limit of 2 calls at a time for a disk");
+    }
+
+    @Test
     @DisplayName("S30: pauses for clients are told")
     void addsUpItsPauses() throws Exception {
         Gate gate = gate(0, 0);
