@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Standalone mode on disks of their own: five of them have a metadata member each, and any two may be lost with all that is on them. */
 class MetadataOnDisksIT {
@@ -74,6 +75,10 @@ class MetadataOnDisksIT {
             }
             await().atMost(Duration.ofMinutes(1)).until(
                     () -> store.text().lines().filter(line -> line.contains("metadata member is back")).count() == homes.size());
+            // On a busy machine the moment is longer than five seconds; then the gateway answers 503 until it has the accounts again.
+            await().atMost(Duration.ofSeconds(20))
+                    .ignoreExceptionsMatching(failure -> failure instanceof S3Exception refusal && refusal.statusCode() == 503)
+                    .until(() -> client.listBuckets().hasBuckets());
             readsEverything(client);
             put(client, 1);
             assertThat(homes(data)).isEqualTo(homes);
