@@ -1,10 +1,12 @@
 package io.objectio.osd.index;
 
+import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +28,13 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The index on RocksDB. Column family {@code default} holds the state row, {@code shards} the rows; atomic_flush keeps both at one batch.
+ * The index on RocksDB. Column family {@code default} holds the state row and the disk's id, {@code shards} the rows; atomic_flush keeps both at one batch.
  *
  * <p>Its files are the one thing on a disk that does not pass through DiskIo; what it loses is made again from the log.
  */
 public final class RocksShardIndex implements ShardIndex {
     private static final byte[] STATE_KEY = "state".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] DISK_KEY = "disk".getBytes(StandardCharsets.US_ASCII);
     /** One index of eight may fill a write buffer without taking all of the shared bound. */
     private static final long WRITE_BUFFER_BYTES = 4 << 20;
     private static final long ARENA_BLOCK_BYTES = 64 << 10;
@@ -64,7 +67,9 @@ public final class RocksShardIndex implements ShardIndex {
                 .setCompressionType(CompressionType.LZ4_COMPRESSION).setArenaBlockSize(ARENA_BLOCK_BYTES));
         DBOptions options = own(new DBOptions().setCreateIfMissing(true).setCreateMissingColumnFamilies(true).setAtomicFlush(true)
                 .setWriteBufferManager(memory.writeBuffers()).setMaxOpenFiles(MAX_OPEN_FILES).setMaxBackgroundJobs(BACKGROUND_JOBS)
-                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2).setParanoidChecks(true).setUseFsync(false));
+                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2).setParanoidChecks(true).setUseFsync(false)
+                // Whoever closes has flushed if the disk is well. If it is away, another disk may be at its path.
+                .setAvoidFlushDuringShutdown(true));
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
             this.db = own(RocksDB.open(options, directory.toString(),
@@ -85,6 +90,22 @@ public final class RocksShardIndex implements ShardIndex {
     private <T extends AutoCloseable> T own(T resource) {
         open.push(resource);
         return resource;
+    }
+
+    @Override
+    public void claim(DiskId disk) throws IndexException {
+        byte[] ours = disk.toString().getBytes(StandardCharsets.US_ASCII);
+        try {
+            byte[] owner = db.get(states, DISK_KEY);
+            if (owner == null) {
+                db.put(states, writeOptions, DISK_KEY, ours);
+            } else if (!Arrays.equals(owner, ours)) {
+                throw new IndexException(
+                        "index " + directory + " is of disk " + new String(owner, StandardCharsets.US_ASCII) + ", not of " + disk);
+            }
+        } catch (RocksDBException e) {
+            throw failed("claimed", e);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.objectio.osd.index;
 
+import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,14 @@ public interface ShardIndex extends AutoCloseable {
     interface Opener {
         ShardIndex open(Path directory) throws IndexException;
     }
+
+    /**
+     * Makes it this disk's, before anything is written. An index finds its files by their paths, so one that was open while two disks changed places may have
+     * written itself onto the other one.
+     *
+     * @throws IndexException if it is another disk's: nothing that it says holds here
+     */
+    void claim(DiskId disk) throws IndexException;
 
     Optional<IndexEntry> find(ShardId shard) throws IndexException;
 

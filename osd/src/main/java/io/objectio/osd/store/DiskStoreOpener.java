@@ -129,7 +129,7 @@ public final class DiskStoreOpener {
         boolean readOnly = superblock.alarm().isPresent();
         WorkPool feeder = new WorkPool("feed-" + name, 1, WorkPool.UNBOUNDED, ticker);
         WorkPool maker = new WorkPool("make-" + name, 1, WorkPool.UNBOUNDED, ticker);
-        ShardIndex index = openIndex(root, layout, readOnly);
+        ShardIndex index = openIndex(root, layout, current.disk(), readOnly);
         Optional<SegmentSet> segments = Optional.empty();
         Optional<ShardLog> opened = Optional.empty();
         boolean whole = false;
@@ -205,10 +205,10 @@ public final class DiskStoreOpener {
         index.close();
     }
 
-    /** An index that cannot be opened is moved aside and made again from the log, which has everything; one that only lacks space waits for it. */
-    private ShardIndex openIndex(Path root, DiskLayout layout, boolean readOnly) throws DiskRefused, DiskIoException {
+    /** An index that cannot be opened or is another disk's is moved aside and made again from the log, which has everything; one that only lacks space waits for it. */
+    private ShardIndex openIndex(Path root, DiskLayout layout, DiskId disk, boolean readOnly) throws DiskRefused, DiskIoException {
         try {
-            return indexes.open(layout.index());
+            return claimed(layout, disk);
         } catch (IndexException e) {
             if (readOnly || e.noSpace()) {
                 throw new DiskRefused(Reason.IO_ERROR,
@@ -222,9 +222,20 @@ public final class DiskStoreOpener {
             io.syncDirectory(root);
         }
         try {
-            return indexes.open(layout.index());
+            return claimed(layout, disk);
         } catch (IndexException e) {
             throw new DiskRefused(Reason.IO_ERROR, "disk " + root + ": " + e.getMessage(), e);
+        }
+    }
+
+    private ShardIndex claimed(DiskLayout layout, DiskId disk) throws IndexException {
+        ShardIndex index = indexes.open(layout.index());
+        try {
+            index.claim(disk);
+            return index;
+        } catch (IndexException e) {
+            index.close();
+            throw e;
         }
     }
 

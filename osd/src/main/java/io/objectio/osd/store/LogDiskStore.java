@@ -249,7 +249,7 @@ final class LogDiskStore implements DiskStore {
         parts.feeder().close();
         parts.maker().close();
         try {
-            if (gate.state() != DiskState.FAILED) {
+            if (gate.state() != DiskState.FAILED && gate.state() != DiskState.AWAY) {
                 parts.log().checkpoint();
             }
         } catch (IndexException e) {

@@ -1,5 +1,6 @@
 package io.objectio.osd.index;
 
+import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -116,6 +117,14 @@ public final class MemoryIndexes implements ShardIndex.Opener {
                 throw new IndexException("opened before the crash", new IllegalStateException());
             }
             needSpace();
+        }
+
+        /** These never leave their disks. */
+        @Override
+        public void claim(DiskId disk) throws IndexException {
+            synchronized (MemoryIndexes.this) {
+                alive();
+            }
         }
 
         @Override
