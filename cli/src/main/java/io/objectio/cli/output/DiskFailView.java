@@ -14,6 +14,11 @@ public record DiskFailView(AdminResponse.DiskFailPlan plan) implements View {
     @Override
     public List<String> table(boolean wide, boolean colour) {
         AdminResponse.Disk disk = plan.disk();
+        if (plan.done()) {
+            return List.of("DISK FAIL: done",
+                    disk.path() + " of " + disk.osd().name() + " is FAILED; " + Units.count(losing()) + " objects have lost a shard.",
+                    "What it held is rebuilt on other disks. See: objectio-cli repair status --watch");
+        }
         Map<String, String> values = new LinkedHashMap<>();
         values.put("Disk", disk.path() + " of " + disk.osd().name() + ", " + disk.state() + ", " + Units.count(disk.objects()) + " shards, "
                 + Units.bytes(disk.usedBytes()));
@@ -27,11 +32,8 @@ public record DiskFailView(AdminResponse.DiskFailPlan plan) implements View {
                 Units.count(plan.groups()) + " of " + Units.count(plan.groupsInAll()) + " use it; " + Units.count(plan.groupsReadOnly())
                         + " take no writes after it until they have another disk");
         List<String> lines = new ArrayList<>();
-        lines.add(plan.done() ? "DISK FAIL: done" : "DISK FAIL: plan");
+        lines.add("DISK FAIL: plan");
         lines.addAll(Printer.labelled(values));
-        if (plan.done()) {
-            lines.add("The disk is FAILED, and what it held is rebuilt on other disks. See: objectio-cli repair status --watch");
-        }
         return lines;
     }
 

@@ -67,7 +67,11 @@ class DiskCommandsTest {
 
         console.typed.add("vdc");
         assertThat(console.ask("osd", "disk-fail", "osd1", "/dev/vdc")).isZero();
-        assertThat(console.out).startsWith("DISK FAIL: done\n").contains("The disk is FAILED");
+        assertThat(console.out).isEqualTo("""
+                DISK FAIL: done
+                /dev/vdc of osd1 is FAILED; 12,545 objects have lost a shard.
+                What it held is rebuilt on other disks. See: objectio-cli repair status --watch
+                """);
     }
 
     @Test
