@@ -135,7 +135,8 @@ final class DiskScrub {
                 store.stats().shardCount(),
                 store.stats().usedBytes(), state.damaged(), state.blobs(), state.wrongBlobs(), state.passes(),
                 around.settings().bytesPerSecond(),
-                next(around.clock().now()), state.wanted() ? note : "");
+                next(around.clock().now()),
+                !state.wanted() ? "" : usable() ? note : "the disk is " + store.stats().state() + ": " + store.stats().stateCause());
     }
 
     /** Ends the thread; done when it has noted its cursor. */
@@ -238,7 +239,6 @@ final class DiskScrub {
     /** Empty if the disk cannot be judged now. */
     private Optional<List<ShardEntry>> page(Optional<ShardId> after) throws InterruptedException {
         if (!usable()) {
-            note = "the disk is " + store.stats().state() + ": " + store.stats().stateCause();
             return Optional.empty();
         }
         try {

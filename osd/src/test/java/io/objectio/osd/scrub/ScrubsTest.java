@@ -258,7 +258,7 @@ class ScrubsTest {
         store.state = DiskState.AWAY;
         store.stateCause = "pulled out";
         time.gateAfter(0);
-        order(scrubs, store, ScrubOrder.START);
+        assertThat(order(scrubs, store, ScrubOrder.START).note()).as("from the first answer on").isEqualTo("the disk is AWAY: pulled out");
         time.awaitGate();
         ScrubStatus waiting = order(scrubs, store, ScrubOrder.STATUS);
         assertThat(waiting.running()).isTrue();
