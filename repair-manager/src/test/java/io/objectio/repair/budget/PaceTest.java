@@ -169,6 +169,13 @@ class PaceTest {
     }
 
     @Test
+    void namesNoQuietTimeThatItDoesNotKnow() {
+        pace.answered(OSD, p99(80), 0);
+
+        assertThat(pace.reason()).isEqualTo("gives way to clients: their p99 is 80.0 ms; 2.0 of 8 calls at a time");
+    }
+
+    @Test
     void climbsByTimeAndNotByAnswersWhereClientsAre() {
         pace.quiet(OSD, p99(10));
         for (int i = 0; i < 1000; i++) {
