@@ -99,6 +99,17 @@ final class Gate {
         return one == 0 || other == 0 ? Math.max(one, other) : Math.min(one, other);
     }
 
+    /** What the limits let through to one disk in that time; Long.MAX_VALUE without a limit. */
+    long bytesIn(Duration time, boolean endangered) {
+        lock.lock();
+        try {
+            long limit = lower(rate.limit(), endangered ? 0 : config.bytesPerSecondPerDisk().bytesPerSecond());
+            return limit == 0 ? Long.MAX_VALUE : (long) (limit * (time.toNanos() / 1e9));
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** The limit for a disk counts once for each disk that was written to lately. */
     RepairReport.Brakes brakes() {
         lock.lock();

@@ -38,6 +38,8 @@ final class MoveRun implements TaskRun {
     private static final int SLICE_BLOBS = 400;
     /** Of shards to write: a slow disk has them in a few seconds. */
     private static final long SLICE_BYTES = 64L << 20;
+    /** Under a limit a slice is what that allows in this time, as queue and ETA know only of slices that have ended. */
+    private static final Duration LIMITED_SLICE = Duration.ofSeconds(1);
 
     private final RepairTask.Move task;
     private final Tools tools;
@@ -78,12 +80,14 @@ final class MoveRun implements TaskRun {
         ClusterMap map = tools.meta().mapWith(group);
         RepairPlanner planner = new RepairPlanner(map, group, task.lease());
         List<BlobPlan> plans = new ArrayList<>();
+        boolean endangered = task.spares() <= 0;
+        long maxBytes = Math.min(SLICE_BYTES, tools.gate().bytesIn(LIMITED_SLICE, endangered));
         long bytes = 0;
         boolean cut = false;
         for (RepairBlob blob : page.blobs()) {
             BlobPlan plan = planner.plan(blob, Set.of(), true);
             long more = Rebuilding.shardLength(plan, group.scheme()) * plan.targets().size();
-            if (!plans.isEmpty() && bytes + more > SLICE_BYTES) {
+            if (!plans.isEmpty() && bytes + more > maxBytes) {
                 cut = true;
                 break;
             }
@@ -92,7 +96,7 @@ final class MoveRun implements TaskRun {
         }
         // What nobody owns comes last within a slice.
         List<BlobPlan> order = plans.stream().sorted(Comparator.comparing(plan -> plan.blob().owners() == 0)).toList();
-        Map<Rebuilding.Key, Rebuilding.Made> made = tools.rebuilding().run(order, group.scheme(), task.spares() <= 0);
+        Map<Rebuilding.Key, Rebuilding.Made> made = tools.rebuilding().run(order, group.scheme(), endangered);
         BlobId last = cut || page.last().isEmpty() ? plans.getLast().blob().row().blob() : page.last().get();
         return tell(map, page, plans, made, last);
     }

@@ -17,6 +17,7 @@ import io.objectio.protocol.rpc.Rpc;
 import io.objectio.repair.budget.RepairConfig;
 import io.objectio.repair.plan.BlobPlan;
 import io.objectio.repair.plan.Outcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,6 +32,9 @@ import java.util.stream.Collectors;
 
 /** Has OSDs make the shards of some plans, in batches for each disk, as fast as the gate lets them through. Waits on the caller's thread. */
 final class Rebuilding {
+    /** Under a limit a call is what that allows in this time: larger ones are bursts for clients, and make the speed that is shown jump. */
+    private static final Duration LIMITED_CALL = Duration.ofMillis(250);
+
     /** One shard. */
     record Key(PgId pg, BlobId blob, int index) {}
 
@@ -60,7 +64,7 @@ final class Rebuilding {
     Map<Key, Made> run(List<BlobPlan> plans, CodingScheme scheme, boolean endangered) throws InterruptedException {
         Map<Key, Made> made = new ConcurrentHashMap<>();
         List<CompletableFuture<Void>> calls = new ArrayList<>();
-        for (Batch batch : batches(plans, scheme)) {
+        for (Batch batch : batches(plans, scheme, Math.min(config.batchBytes().bytes(), gate.bytesIn(LIMITED_CALL, endangered)))) {
             Optional<Gate.Pass> pass = gate.enter(batch.disk(), batch.bytes(), endangered);
             if (pass.isEmpty()) {
                 String why = gate.banned(batch.disk()).orElse("the disk failed a moment ago");
@@ -79,7 +83,7 @@ final class Rebuilding {
         return made;
     }
 
-    private List<Batch> batches(List<BlobPlan> plans, CodingScheme scheme) {
+    private List<Batch> batches(List<BlobPlan> plans, CodingScheme scheme, long maxBytes) {
         Map<DiskId, List<BlobPlan>> byDisk = new LinkedHashMap<>();
         plans.stream().filter(plan -> !plan.targets().isEmpty())
                 .forEach(plan -> byDisk.computeIfAbsent(plan.targets().getFirst().place().disk(), _ -> new ArrayList<>()).add(plan));
@@ -89,7 +93,7 @@ final class Rebuilding {
             long bytes = 0;
             for (BlobPlan plan : all) {
                 long more = shardLength(plan, scheme) * plan.targets().size();
-                if (!batch.isEmpty() && (batch.size() >= config.batchBlobs() || bytes + more > config.batchBytes().bytes())) {
+                if (!batch.isEmpty() && (batch.size() >= config.batchBlobs() || bytes + more > maxBytes)) {
                     batches.add(batch(disk, batch, scheme));
                     batch = new ArrayList<>();
                     bytes = 0;

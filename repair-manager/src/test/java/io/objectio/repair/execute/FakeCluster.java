@@ -71,6 +71,9 @@ final class FakeCluster implements Rpc {
     final List<RepairTask.CheckedBlob> doubted = new ArrayList<>();
     final List<RepairReport.Ended> ended = new ArrayList<>();
     final List<String> problems = new ArrayList<>();
+    /** Blobs of each call, and of each advance. */
+    final List<Integer> callSizes = new ArrayList<>();
+    final List<Integer> advanceSizes = new ArrayList<>();
     final Set<Integer> refusing = new HashSet<>();
     private final Set<Long> leases = new HashSet<>();
     private final Random random;
@@ -78,6 +81,7 @@ final class FakeCluster implements Rpc {
     private long lastLease;
     int rebuilds;
     int shardsRead;
+    long throttle;
     Predicate<Message> down = _ -> false;
 
     FakeCluster(long seed, double lossRate) {
@@ -196,7 +200,7 @@ final class FakeCluster implements Rpc {
             }
             tasks.forEach(task -> leases.add(task.lease()));
         }
-        return new MetaResponse.RepairLeased(Epoch.of(1, 1), tasks, List.of(), new MetaResponse.RepairLimits(false, 0));
+        return new MetaResponse.RepairLeased(Epoch.of(1, 1), tasks, List.of(), new MetaResponse.RepairLimits(false, throttle));
     }
 
     /** The worker died: its leases run out. */
@@ -242,6 +246,7 @@ final class FakeCluster implements Rpc {
                     }
                 }
                 placed.forEach(blob -> mustHave(target, new ShardId(PG, blob, slot)));
+                advanceSizes.add(placed.size());
                 slots.set(slot, new Slot(moving.current(), moving.previous(), Optional.of(to)));
             }
             case Mutation.ShardPlaced(var shard, var disk, var _, var _) -> {
@@ -273,9 +278,12 @@ final class FakeCluster implements Rpc {
 
     private OsdResponse osd(OsdRequest request) {
         return switch (request) {
-            case OsdRequest.RebuildShards(var disk, var wanted) -> refusing.contains((int) disk.low())
-                    ? new OsdResponse.Refused(Reason.DISK_FULL, "no room")
-                    : new OsdResponse.Rebuilt(wanted.stream().map(this::rebuild).toList(), new OsdResponse.Foreground(0, 0, 0, 0));
+            case OsdRequest.RebuildShards(var disk, var wanted) -> {
+                callSizes.add(wanted.size());
+                yield refusing.contains((int) disk.low())
+                        ? new OsdResponse.Refused(Reason.DISK_FULL, "no room")
+                        : new OsdResponse.Rebuilt(wanted.stream().map(this::rebuild).toList(), new OsdResponse.Foreground(0, 0, 0, 0));
+            }
             case OsdRequest.VerifyShards(var disk, var shards) ->
                 new OsdResponse.Verified(shards.stream().map(shard -> check(disk, shard)).toList());
             default -> throw new AssertionError("not expected: " + request);

@@ -74,6 +74,21 @@ class WorkerTest {
     }
 
     @Test
+    @DisplayName("R23, S30: under a low limit calls are small, and meta hears of each second's work")
+    void goesInSmallStepsUnderALowLimit() throws Exception {
+        FakeCluster cluster = filled(1, 0, 10);
+        cluster.throttle = 8 << 10;
+        cluster.lose(3, 7);
+
+        try (Worker _ = start(cluster)) {
+            await(cluster::moved);
+        }
+        // Shards of 1 KiB.
+        assertThat(cluster.callSizes).containsExactly(2, 2, 2, 2, 2);
+        assertThat(cluster.advanceSizes).containsExactly(8, 2);
+    }
+
+    @Test
     void makesTwoLostShardsOfABlobInOneReading() throws Exception {
         FakeCluster cluster = filled(1, 0, 100);
         cluster.lose(3, 7);
