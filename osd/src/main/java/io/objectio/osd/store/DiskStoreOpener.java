@@ -13,6 +13,7 @@ import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.DiskProbe;
 import io.objectio.osd.disk.DiskRefused;
+import io.objectio.osd.disk.OwnDiskIo;
 import io.objectio.osd.disk.PaceMeter;
 import io.objectio.osd.disk.SyncProbe;
 import io.objectio.osd.disk.TimedDiskIo;
@@ -122,8 +123,8 @@ public final class DiskStoreOpener {
         DiskLayout layout = new DiskLayout(root);
         String name = root.getFileName() == null ? root.toString() : root.getFileName().toString();
         CompletableFuture<BooleanSupplier> present = new CompletableFuture<>();
-        DiskHealth health = new DiskHealth(current.disk() + " at " + root, ticker, listener,
-                () -> present.getNow(() -> true).getAsBoolean(), config.failures());
+        BooleanSupplier there = () -> present.getNow(() -> true).getAsBoolean();
+        DiskHealth health = new DiskHealth(current.disk() + " at " + root, ticker, listener, there, config.failures());
         superblock.alarm().ifPresent(why -> health.report(DiskEvent.SUPERBLOCK_ERROR, why));
         // An alarm means that nobody knows what stands here: all of it stays as it is until a person has looked.
         boolean readOnly = superblock.alarm().isPresent();
@@ -141,15 +142,14 @@ public final class DiskStoreOpener {
             LogConfig logConfig = fitted(config.log(), space.reserveBytes());
             PaceMeter reads = new PaceMeter(ticker);
             PaceMeter writes = new PaceMeter(ticker);
-            DiskIo timed = new TimedDiskIo(io, ticker, reads, writes);
+            DiskIo timed = new TimedDiskIo(new OwnDiskIo(io, there), ticker, reads, writes);
             SyncMethod method = readOnly ? SyncMethod.NONE : syncs.choose(layout.log());
             segments = Optional
                     .of(new SegmentSet(timed, layout, current.disk(), current.cluster(), clock, random, logConfig.maxOpenSegments(),
                             method));
             LogReplay.Result replay = new LogReplay(segments.get(), table, fresh,
                     badSectors.computeIfAbsent(current.disk(), _ -> new BadSectors())).run();
-            ShardLog shardLog = ShardLog.open(name, logConfig, segments.get(), table, replay, maker::execute, health, ticker,
-                    () -> present.getNow(() -> true).getAsBoolean());
+            ShardLog shardLog = ShardLog.open(name, logConfig, segments.get(), table, replay, maker::execute, health, ticker, there);
             opened = Optional.of(shardLog);
             LargeFiles.Swept swept = readOnly
                     ? LargeFiles.Swept.NOTHING

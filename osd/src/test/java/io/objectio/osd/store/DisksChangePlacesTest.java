@@ -13,20 +13,22 @@ import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskFormatter;
 import io.objectio.osd.disk.DiskRefused;
+import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.disk.FileDiskIo;
 import io.objectio.osd.index.IndexMemory;
 import io.objectio.osd.index.RocksShardIndex;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** RocksDB knows its files by their paths: what it writes while another disk is at its disk's path lands on that one. On real files. */
-class IndexOfAnotherDiskTest {
+/** Files are known by their paths: what a disk's store does while another disk is at its path would be done to that one. On real files. */
+class DisksChangePlacesTest {
     private static final ClusterId CLUSTER = new ClusterId(1, 2);
     private static final ByteBuffer LARGE = Shards.bytes(1, 1 << 20);
     private static final ByteBuffer SMALL = Shards.bytes(2, 5000);
@@ -50,11 +52,16 @@ class IndexOfAnotherDiskTest {
         new DiskFormatter(new FileDiskIo(), Clock.system(), RandomSource.seeded(number)).format(root, CLUSTER, new OsdId("osd1"),
                 Incarnation.of(1, 1));
         DiskStore store = open(root);
+        assertThat(write(store, number, bytes)).isInstanceOf(WriteResult.Stored.class);
+        return store;
+    }
+
+    private WriteResult write(DiskStore store, int number, ByteBuffer bytes) {
         ShardId shard = Shards.id(number);
         ShardWrite write = ((WriteOpening.Opened) store.openShardWrite(this, Shards.head(shard, bytes.remaining()))).write();
-        assertThat(write.append(Shards.crcs(shard, 0, bytes), Shards.payload(bytes)).join()).isInstanceOf(WriteResult.Taken.class);
-        assertThat(write.finish(Crc.of(bytes), Bytes.empty()).join()).isInstanceOf(WriteResult.Stored.class);
-        return store;
+        WriteResult appended = write.append(Shards.crcs(shard, 0, bytes), Shards.payload(bytes)).join();
+        WriteResult finished = write.finish(Crc.of(bytes), Bytes.empty()).join();
+        return appended instanceof WriteResult.Taken ? finished : appended;
     }
 
     private void assertHasOnly(Path root, int number) throws DiskRefused {
@@ -78,6 +85,41 @@ class IndexOfAnotherDiskTest {
 
         assertHasOnly(root, 1);
         assertHasOnly(folder.resolve("pulled"), 2);
+    }
+
+    @Test
+    @DisplayName("S14: a compaction that ends when another disk is at the path does not remove that one's segment of the same number")
+    void removesNoSegmentOfTheOtherDisk() throws Exception {
+        Path root = folder.resolve("disk1");
+        diskWith(folder.resolve("other"), 1, SMALL).close();
+        diskWith(root, 2, SMALL).close();
+        try (DiskStore store = open(root)) {
+            // Both segments are open from here on.
+            assertThat(store.verify(Shards.id(2)).join()).isInstanceOf(ShardVerification.Intact.class);
+            assertThat(write(store, 3, SMALL)).isInstanceOf(WriteResult.Stored.class);
+            store.delete(List.of(Shards.id(3))).join();
+            Files.move(root, folder.resolve("pulled"));
+            Files.move(folder.resolve("other"), root);
+
+            store.compact(1).join();
+        }
+
+        assertHasOnly(root, 1);
+        assertHasOnly(folder.resolve("pulled"), 2);
+    }
+
+    @Test
+    @DisplayName("S14: a large shard whose file went to the other disk is not acknowledged")
+    void storesNothingOnTheOtherDisk() throws Exception {
+        Path root = folder.resolve("disk1");
+        diskWith(folder.resolve("other"), 1, SMALL).close();
+        try (DiskStore store = diskWith(root, 2, SMALL)) {
+            Files.move(root, folder.resolve("pulled"));
+            Files.move(folder.resolve("other"), root);
+
+            assertThat(write(store, 3, LARGE)).isInstanceOf(WriteResult.Unavailable.class);
+            assertThat(store.stats().state()).isEqualTo(DiskState.AWAY);
+        }
     }
 
     @Test
