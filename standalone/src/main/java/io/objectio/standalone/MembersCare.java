@@ -94,12 +94,14 @@ final class MembersCare implements AutoCloseable {
      */
     private void mend(MetadataMember member) {
         boolean majority = group.hasMajority();
+        // Only a member that runs knows that the group has taken it out.
+        boolean faulty = member.isFaulty();
         if (member.running().isPresent()) {
             log.warn("metadata member stopped node={} folder={} cause={}", member.node(), member.folder(),
-                    member.isFaulty() ? "it failed" : "its folder is gone");
+                    faulty ? "it failed" : "its folder is gone or is another one");
             member.stop();
         }
-        if (majority && member.isFaulty()) {
+        if (majority && faulty) {
             refused.add(member.node());
         }
         boolean late = ticker.nanos() - lastRunning.computeIfAbsent(member.node(), _ -> ticker.nanos()) > REPLACE_AFTER.toNanos();
@@ -144,7 +146,7 @@ final class MembersCare implements AutoCloseable {
         }
         useless.remove(folder.get());
         group.moved(member);
-        log.info("metadata member made anew on another disk node={} folder={}", member.node(), folder.get());
+        log.info("metadata member made anew node={} folder={}", member.node(), folder.get());
     }
 
     /** A folder for it on a disk without a member, on a device without one if there is any; its own disk is as good if it works. */

@@ -18,7 +18,9 @@ import io.objectio.protocol.rpc.RpcPeer;
 import io.objectio.protocol.rpc.memory.MemoryNetwork;
 import io.objectio.protocol.rpc.memory.MemoryRpc;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,7 +42,8 @@ final class MetadataMember {
         Rpc rpc(NodeId node) { return new MemoryRpc(network, RpcPeer.Role.META, node.name(), ticker, scheduler, MAX_PENDING); }
     }
 
-    private record Running(MetaNode node, Resources resources) {}
+    /** folderKey: device and inode of the folder in which it was started. */
+    private record Running(MetaNode node, Resources resources, Optional<Object> folderKey) {}
 
     private final NodeId node;
     private final int raftPort;
@@ -90,7 +93,19 @@ final class MetadataMember {
         return faulty || running().filter(made -> !made.isMember() || made.isRemoved()).isPresent();
     }
 
-    boolean isWell() { return running.isPresent() && !isFaulty() && isThere(); }
+    /** Not where another disk has taken the path: the member would go on among that one's files. */
+    boolean isWell() {
+        return running.filter(now -> now.folderKey().equals(folderKey())).isPresent() && !isFaulty() && isThere();
+    }
+
+    private Optional<Object> folderKey() {
+        try {
+            return Optional.ofNullable(Files.readAttributes(folder, BasicFileAttributes.class).fileKey());
+        } catch (IOException e) {
+            log.debug("no folder node={} folder={} cause={}", node, folder, e.toString());
+            return Optional.empty();
+        }
+    }
 
     /** Does the folder hold a member? Not where its disk is gone. */
     boolean isThere() { return RaftMember.inUse(folder); }
@@ -110,7 +125,7 @@ final class MetadataMember {
             ExecutorService executor = resources.add(node + " executor",
                     Executors.newSingleThreadExecutor(Thread.ofPlatform().name(node + "-rpc").factory()));
             resources.add(node + " server", around.network().serve(node.name(), made.handler(), executor, MAX_CONCURRENT));
-            running = Optional.of(new Running(made, resources));
+            running = Optional.of(new Running(made, resources, folderKey()));
             started = true;
             return made;
         } finally {

@@ -96,18 +96,40 @@ class MetadataOnDisksIT {
         }
         Trees.copy(home(data), former);
         try (StandaloneProcess store = StandaloneProcess.start(data)) {
-            Path first = home(data);
-            Files.move(first, folder.resolve("gone"));
-            await().atMost(Duration.ofMinutes(1)).until(() -> !home(data).equals(first));
+            Files.move(home(data), folder.resolve("gone"));
+            await().atMost(Duration.ofMinutes(1)).until(() -> store.text().contains("metadata member made anew node=meta5"));
             assertThat(store.stop()).as(store.text()).isZero();
         }
         Files.move(home(data), folder.resolve("gone too"));
         Files.move(former, home(data));
         try (StandaloneProcess store = StandaloneProcess.start(data)) {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> store.text().contains("metadata member made anew on another disk node=meta5"));
+            await().atMost(Duration.ofMinutes(1)).until(() -> store.text().contains("metadata member made anew node=meta5"));
+            assertThat(store.text()).as("started again in the folder that is of no use").doesNotContain("metadata member is back");
             assertThat(OperatorCli.run(store, "meta", "status").out().lines().filter(line -> line.startsWith("meta"))).hasSize(5)
                     .allMatch(line -> line.contains("Healthy"));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("Two folders of metadata change places while it runs: their members do not go on in each other's, and are made anew")
+    void stopsMembersWhoseFoldersHaveChangedPlaces() throws Exception {
+        Path data = folder.resolve("data");
+        try (StandaloneProcess store = StandaloneProcess.start(data, "--meta-members", "5"); S3Client client = Clients.aws(store)) {
+            client.createBucket(request -> request.bucket(BUCKET));
+            put(client, 3);
+            List<Path> homes = homes(data);
+            Path aside = Files.move(homes.get(3), folder.resolve("aside"));
+            Files.move(homes.get(4), homes.get(3));
+            Files.move(aside, homes.get(4));
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> store.text().lines().filter(line -> line.contains("metadata member made anew")).count() == 2);
+            put(client, 1);
+            assertThat(store.stop()).as(store.text()).isZero();
+        }
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
+            readsEverything(client);
+            assertThat(store.text()).doesNotContain("does not start");
         }
     }
 
