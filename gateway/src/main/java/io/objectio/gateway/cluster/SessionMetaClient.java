@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -52,8 +53,10 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     private static final long RETRY_MILLIS = 500;
     private static final Duration CALL = Duration.ofSeconds(10);
     private static final int MAP_WAIT_MILLIS = 10_000;
-    /** With the answer held back this long at most, a list is 1.5 s old plus the way when it is replaced: well below five seconds. */
+    /** An answer is held back so long at most. A list counts from its question until the next one's answer, so it gets twice as old. */
     private static final int ACCOUNTS_WAIT_MILLIS = 1_500;
+    /** The same while requests come: four of a list's five seconds are left for an election, not two. */
+    private static final int ACCOUNTS_IN_USE_WAIT_MILLIS = 500;
     /** So that a member that holds nothing back is not asked without end. */
     private static final long UNCHANGED_PAUSE_MILLIS = 20;
     private static final Duration ACCOUNTS_VALID = Duration.ofSeconds(5);
@@ -72,6 +75,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     private final AtomicReference<@Nullable GatewaySession> current = new AtomicReference<>();
     private final Semaphore sessionEnded = new Semaphore(0);
     private final AtomicReference<@Nullable Accounts> accounts = new AtomicReference<>();
+    private final AtomicBoolean accountsUsed = new AtomicBoolean();
     private final CountDownLatch ready = new CountDownLatch(3);
     private final ExecutorService threads = Executors
             .newThreadPerTaskExecutor(Thread.ofPlatform().name("meta-client-", 0).daemon().factory());
@@ -209,6 +213,9 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
 
     @Override
     public Optional<Account> account(String accessKey) throws MetaUnavailableException {
+        if (!accountsUsed.get()) {
+            accountsUsed.set(true);
+        }
         Accounts known = accounts.get();
         if (known == null || ticker.nanos() - known.asOfNanos() > ACCOUNTS_VALID.toNanos()) {
             throw new MetaUnavailableException("the accounts were last heard of "
@@ -332,8 +339,9 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
 
     private void followAccounts() throws MetaUnavailableException, InterruptedException {
         Accounts known = accounts.get();
+        int held = accountsUsed.getAndSet(false) ? ACCOUNTS_IN_USE_WAIT_MILLIS : ACCOUNTS_WAIT_MILLIS;
         // Held back once only: where that try finds a leader gone, the next leader is to answer at once, before the accounts are too old to count.
-        AtomicInteger wait = new AtomicInteger(known == null ? 0 : ACCOUNTS_WAIT_MILLIS);
+        AtomicInteger wait = new AtomicInteger(known == null ? 0 : held);
         MetaChannel.Reply reply = channel.call(
                 () -> new MetaRequest.GetAccounts(known == null ? -1 : known.version(), wait.getAndSet(0)), CALL,
                 Duration.ofMillis(wait.get()));

@@ -237,6 +237,21 @@ class SessionMetaClientTest {
     }
 
     @Test
+    @DisplayName("S60: while requests come the accounts are kept young enough to outlast an election")
+    void asksForTheAccountsMoreOftenWhileTheyAreUsed() throws Exception {
+        Ticker ticker = Ticker.system();
+        long end = ticker.nanos() + Duration.ofSeconds(30).toNanos();
+        while (!accountWaits.contains(500)) {
+            assertThat(client.account("AK")).contains(ACCOUNT);
+            assertThat(ticker.nanos()).isLessThan(end);
+        }
+        while (List.copyOf(accountWaits).getLast() != 1_500) {
+            assertThat(ticker.nanos()).as("it is as slow as before when no more come").isLessThan(end);
+            Thread.onSpinWait();
+        }
+    }
+
+    @Test
     @DisplayName("Accounts asked again of another leader are not held back a second time: meanwhile they would become too old to count")
     void asksANewLeaderForTheAccountsAtOnce() {
         accountScript.add(failed(MetaError.NOT_LEADER));
