@@ -38,8 +38,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The store on real files and RocksDB. */
+@Isolated("one test measures the direct memory of the whole process")
 class DiskStoreTest {
     private static final ClusterId CLUSTER = new ClusterId(1, 2);
 
@@ -114,7 +116,6 @@ class DiskStoreTest {
         for (int i = 0; i < 2000; i++) {
             assertThat(store.verify(Shards.id(1)).join()).isInstanceOf(ShardVerification.Intact.class);
         }
-        // A quarter of what they read: other tests of this process use direct memory, too.
         assertThat(direct.getMemoryUsed() - before).as("bytes left behind by 2,000 checks of 256 KiB").isLessThan(128 << 20);
     }
 

@@ -1,0 +1,127 @@
+package io.objectio.osd.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.objectio.osd.disk.DiskRefused;
+import io.objectio.osd.disk.DiskState;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** A store on a disk whose calls do not come back. */
+class HungDiskTest extends FaultyStoreFixture {
+    /** Those for reads and files, and one each for the log, its index, its next segment, checkpoints, compaction and the look at the folder. */
+    private static final long MOST_THREADS = CONFIG.readThreads() + CONFIG.fileThreads() + 6;
+
+    @Test
+    @DisplayName("a write that hangs past its deadline fails the disk, answers who waits, and costs no further thread")
+    void hungWriteFailsTheDiskAtItsDeadline() throws Exception {
+        DiskStore store = open();
+        assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
+        disk.hang();
+        CompletableFuture<WriteResult> hanging = put(store, 2);
+        CompletableFuture<WriteResult> large = putLarge(store, 3);
+        await().until(() -> disk.hangs("log-") && disk.hangs("file-"));
+        store.tick();
+        assertThat(store.stats().state()).as("before the deadline").isEqualTo(DiskState.HEALTHY);
+        assertThat(hanging).isNotDone();
+        passTheDeadline(store);
+        assertThat(store.stats().state()).isEqualTo(DiskState.FAILED);
+        assertThat(get(hanging)).as("it may have happened").isInstanceOf(WriteResult.Indeterminate.class);
+        assertThat(get(large)).isInstanceOf(WriteResult.Indeterminate.class);
+        for (int i = 10; i < 500; i++) {
+            assertThat(get(put(store, i))).isInstanceOf(WriteResult.Unavailable.class);
+            store.tick();
+        }
+        assertThat(threadsOfTheDisk()).as("threads given up are not replaced").isBetween(2L, MOST_THREADS);
+        assertThat(verify(store, 1)).as("what can be read is still a source").isInstanceOf(ShardVerification.Intact.class);
+        disk.resume();
+        store.close();
+        disk.assertNothingOpen();
+        assertThat(ledger.promised(1)).isZero();
+    }
+
+    @Test
+    @DisplayName("S5: a rebuild's write that hangs, and no other, fails the disk at its deadline")
+    void hungBackgroundWriteFailsTheDiskAtItsDeadline() throws Exception {
+        DiskStore store = open();
+        disk.hang();
+        CompletableFuture<WriteResult> hanging = putLarge(store.openShardWriteInBackground("rebuild", Shards.head(Shards.id(3), LARGE)), 3);
+        await().until(() -> disk.hangs("mend-"));
+        passTheDeadline(store);
+        assertThat(get(hanging)).isInstanceOf(WriteResult.Indeterminate.class);
+        assertThat(store.stats().state()).isEqualTo(DiskState.FAILED);
+        disk.resume();
+        store.close();
+        disk.assertNothingOpen();
+    }
+
+    @Test
+    @DisplayName("a read that hangs past its deadline is answered as unavailable")
+    void hungReadIsAnsweredAtItsDeadline() throws Exception {
+        DiskStore store = open();
+        assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
+        disk.hangReads();
+        CompletableFuture<ShardRead> hanging = store.read(Shards.id(1), 0, 3000);
+        await().until(() -> disk.hangs("read-"));
+        passTheDeadline(store);
+        assertThat(get(hanging)).isInstanceOf(ShardRead.Unavailable.class);
+        assertThat(store.stats().state()).isEqualTo(DiskState.FAILED);
+        disk.resume();
+        store.close();
+        disk.assertNothingOpen();
+        assertThat(memory.inUse()).as("a read that comes back late gives its memory back").isZero();
+    }
+
+    @Test
+    @DisplayName("a read that hangs on a disk that is FAILED already is answered at its deadline too")
+    void hungReadOfAFailedDiskIsAnsweredAtItsDeadline() throws Exception {
+        DiskStore store = open();
+        assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
+        store.fail("a test");
+        disk.hangReads();
+        CompletableFuture<ShardRead> hanging = store.read(Shards.id(1), 0, 3000);
+        await().until(() -> disk.hangs("read-"));
+        passTheDeadline(store);
+        assertThat(get(hanging)).isInstanceOf(ShardRead.Unavailable.class);
+        disk.resume();
+        store.close();
+        disk.assertNothingOpen();
+    }
+
+    @Test
+    @DisplayName("a disk is not opened again before its hung write has come back: landing late, it would cost an acknowledged group")
+    void hungWriteKeepsTheDiskLocked() throws Exception {
+        DiskStore store = open();
+        assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
+        disk.hang();
+        CompletableFuture<WriteResult> hanging = put(store, 2);
+        await().until(() -> disk.hangs("log-"));
+        passTheDeadline(store);
+        assertThat(get(hanging)).isInstanceOf(WriteResult.Indeterminate.class);
+        Runnable comeBack = disk.hangNoMore();
+        // Closing does not wait on an interrupted thread.
+        Thread.currentThread().interrupt();
+        store.close();
+        assertThat(Thread.interrupted()).isTrue();
+        assertThatThrownBy(this::open).isInstanceOfSatisfying(DiskRefused.class,
+                refused -> assertThat(refused.reason()).isEqualTo(DiskRefused.Reason.IN_USE));
+        comeBack.run();
+        DiskStore again = await().ignoreExceptionsInstanceOf(DiskRefused.class).until(this::open, _ -> true);
+        again.close();
+        disk.assertNothingOpen();
+    }
+
+    /** Only for calls that stand still by now: one that reaches the disk later has a later deadline. */
+    private void passTheDeadline(DiskStore store) {
+        nanos.addAndGet(CONFIG.failures().ioDeadline().toNanos());
+        store.tick();
+    }
+
+    private long threadsOfTheDisk() {
+        String ofThisDisk = "[a-z]+-" + root.getFileName() + "(-[0-9]+)?";
+        return Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().matches(ofThisDisk)).count();
+    }
+}
