@@ -1,5 +1,6 @@
 package io.objectio.osd;
 
+import io.objectio.common.id.DiskId;
 import io.objectio.osd.disk.DiskCondition;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.report.DiskReports;
@@ -129,6 +130,11 @@ final class DiskSlot {
         store = Optional.of(now);
         lastIdentity = Optional.of(now.identity());
         ticksAway = 0;
+    }
+
+    /** The disk is served at another path now. */
+    synchronized void forget(DiskId disk) {
+        lastIdentity = lastIdentity.filter(identity -> !identity.disk().equals(disk));
     }
 
     synchronized boolean isKeptOut(Optional<Object> superblock) { return keptOut.isPresent() && keptOut.equals(superblock); }

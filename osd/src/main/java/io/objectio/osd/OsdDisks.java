@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
  */
 final class OsdDisks implements Disks, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OsdDisks.class);
-    private static final Duration RETRY_ABSENT = Duration.ofSeconds(1);
+    /** For what passes by itself: a disk that is not there, or whose lock is held. */
+    private static final Duration RETRY_SOON = Duration.ofSeconds(1);
     /** For what a person has to mend: each try opens files and may write a line to the log. */
     private static final Duration RETRY_REFUSED = Duration.ofSeconds(30);
     /** A store sees its own files return within a second; what is there after three is something else. */
@@ -124,14 +125,20 @@ final class OsdDisks implements Disks, AutoCloseable {
 
     private void replaceBeside(DiskSlot slot, DiskStore old) {
         beside(slot, () -> {
-            if (!Files.exists(slot.path().resolve(SuperblockStore.FILE_A))) {
+            if (!Files.exists(slot.path().resolve(SuperblockStore.FILE_A)) && !liesAtAnotherPath(slot)) {
                 slot.kept();
                 return;
             }
-            log.info("disk path holds other files than were open, opening them path={} disk={}", slot.path(), old.identity().disk());
-            old.close();
+            log.info("disk is not at its path any more, closing it path={} disk={}", slot.path(), old.identity().disk());
+            // Out of the slot before its lock is free: whoever opens it at its new path would take it for a copy.
+            slot.takeOut(DiskState.AWAY, slot.cause()).ifPresent(DiskStore::close);
             open(slot);
         });
+    }
+
+    /** The store that the slot holds open keeps the lock that the other path waits for. */
+    private boolean liesAtAnotherPath(DiskSlot slot) {
+        return slots.stream().anyMatch(other -> other != slot && slot.isOpenFrom(superblockFile(other.path())));
     }
 
     /** A disk that failed by its I/O is opened anew if it can be written and read now, and stays FAILED until its inventory was compared. */
@@ -165,7 +172,7 @@ final class OsdDisks implements Disks, AutoCloseable {
     private void open(DiskSlot slot) {
         Optional<Object> superblock = superblockFile(slot.path());
         if (slot.isKeptOut(superblock)) {
-            slot.later(ticker.nanos() + RETRY_ABSENT.toNanos());
+            slot.later(ticker.nanos() + RETRY_SOON.toNanos());
             return;
         }
         OpenedDisk opened = new OpenedDisk(watcher);
@@ -181,10 +188,10 @@ final class OsdDisks implements Disks, AutoCloseable {
                 refused(slot, DiskState.AWAY, wrong.get(), RETRY_REFUSED);
             }
         } catch (DiskRefused e) {
-            boolean absent = e.reason() == DiskRefused.Reason.ABSENT;
+            boolean passing = e.reason() == DiskRefused.Reason.ABSENT || e.reason() == DiskRefused.Reason.IN_USE;
             boolean broken = e.reason() == DiskRefused.Reason.SUPERBLOCK_LOST || e.reason() == DiskRefused.Reason.IO_ERROR;
             refused(slot, broken ? DiskState.FAILED : DiskState.AWAY, String.valueOf(e.getMessage()),
-                    absent ? RETRY_ABSENT : RETRY_REFUSED);
+                    passing ? RETRY_SOON : RETRY_REFUSED);
         } catch (RuntimeException e) {
             log.error("disk cannot be opened path={}", slot.path(), e);
             refused(slot, DiskState.FAILED, String.valueOf(e.getMessage()), RETRY_REFUSED);
@@ -226,6 +233,7 @@ final class OsdDisks implements Disks, AutoCloseable {
             if (wrong.isPresent()) {
                 return wrong;
             }
+            slots.stream().filter(other -> other != slot).forEach(other -> other.forget(store.identity().disk()));
             slot.openedFrom(superblock);
             slot.opened(store);
         }

@@ -111,7 +111,7 @@ class DiskOrdersTest {
         List<Path> paths = java.util.Arrays.stream(names).map(this::disk).toList();
         OsdNode node = new OsdNode(
                 OsdSettings.of(OSD, CLUSTER, "local:osd1", FailureDomain.ofHost("h"), paths, List.of("local:meta1")), meta, opener,
-                OsdNodeTest.HEALING, time, time,
+                OsdNodeFixture.HEALING, time, time,
                 new OsdNode.Orders(keeper, faultSwitches ? Optional.of(files) : Optional.empty()));
         node.start();
         return node;

@@ -90,8 +90,8 @@ public final class SuperblockStore implements AutoCloseable {
 
     private static SuperblockStore recover(DiskIo io, Path root, DiskFile a, DiskFile b) throws DiskRefused, DiskIoException {
         if (!a.tryLock()) {
-            throw new DiskRefused(Reason.IN_USE, "disk " + root + " is in use by another process, which has to be stopped first,"
-                    + " or by a write of this one that hangs");
+            throw new DiskRefused(Reason.IN_USE, "disk " + root + " is still open: in another process, which has to be stopped first,"
+                    + " or in this one, under the path that it had before or for a write that hangs");
         }
         Decoded first = read(a);
         Decoded second = read(b);
