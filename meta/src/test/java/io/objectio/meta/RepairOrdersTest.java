@@ -2,15 +2,19 @@ package io.objectio.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.Incarnation;
+import io.objectio.common.id.ShardId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminRequest.RepairAction;
 import io.objectio.protocol.admin.AdminRequest.RepairScope;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.meta.RepairTask.CheckedBlob;
@@ -58,8 +62,20 @@ class RepairOrdersTest {
         return new RepairReport.Shard(checked.pg(), checked.blob(), 0, sources, Optional.of(new DiskId(1, 0)), problem, false);
     }
 
-    private AdminResponse.RepairPass pass() throws Exception {
-        return ((AdminResponse.RepairStatus) store.ask(new AdminRequest.GetRepairStatus())).passes().getFirst();
+    private AdminResponse.RepairPass pass() throws Exception { return status().passes().getFirst(); }
+
+    private AdminResponse.RepairStatus status() throws Exception {
+        return (AdminResponse.RepairStatus) store.ask(new AdminRequest.GetRepairStatus());
+    }
+
+    @Test
+    @DisplayName("S30: work that no repair manager has begun is not blamed on the disks")
+    void saysThatWorkHasNotBegun() throws Exception {
+        PgRow pg = store.group();
+        BlobId blob = store.putObject(store.createBucket(1, "photos"), "a", 2);
+        store.submit(new Mutation.ShardsLost(pg.slots().get(2).current(), Incarnation.of(1, 1), List.of(new ShardId(pg.id(), blob, 2))));
+        store.awaitTask("rm1");
+        assertThat(status().reason()).isEqualTo("a repair manager is about to take the next task");
     }
 
     @Test

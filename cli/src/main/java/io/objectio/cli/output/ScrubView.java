@@ -25,16 +25,24 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
 
     private long running() { return known().stream().filter(ScrubStatus::running).count(); }
 
-    /** Of the disk that takes longest. */
+    /** Of those that run: their disks are AWAY or FAILED. */
+    private long waiting() {
+        return known().stream().filter(ScrubView::waits).count();
+    }
+
+    private static boolean waits(ScrubStatus status) { return status.running() && !status.note().isEmpty(); }
+
+    /** Of the disk that takes longest; nobody knows when one that waits goes on. */
     private Optional<Long> etaMillis() {
-        return known().stream().filter(ScrubStatus::running)
+        return known().stream().filter(one -> one.running() && !waits(one))
                 .map(one -> Math.max(0, one.bytesInAll() - one.bytesChecked()) * 1000 / one.bytesPerSecond()).max(Long::compare);
     }
 
     @Override
     public List<String> table(boolean wide, boolean colour) {
         Map<String, String> values = new LinkedHashMap<>();
-        values.put("Running", Units.count(running()) + " of " + Units.count(disks.size()) + " disks");
+        values.put("Running", Units.count(running()) + " of " + Units.count(disks.size()) + " disks"
+                + (waiting() > 0 ? ", " + Units.count(waiting()) + " of them waiting" : ""));
         values.put("Checked", Units.count(sum(ScrubStatus::shardsChecked)) + " shards, " + Units.bytes(sum(ScrubStatus::bytesChecked))
                 + " of " + Units.bytes(sum(ScrubStatus::bytesInAll)));
         values.put("Damaged", Units.count(sum(ScrubStatus::damaged)) + " shards"
@@ -93,7 +101,7 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
 
     /** stopped: in the middle of a pass. */
     private static String word(ScrubStatus status) {
-        return status.running() ? status.note().isEmpty() ? "running" : "waiting" : status.open() ? "stopped" : "idle";
+        return waits(status) ? "waiting" : status.running() ? "running" : status.open() ? "stopped" : "idle";
     }
 
     private static Cell damaged(Optional<ScrubStatus> status) {
@@ -117,7 +125,7 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
 
     @Override
     public Fields json() {
-        return new Fields().put("running", running()).put("damaged", sum(ScrubStatus::damaged))
+        return new Fields().put("running", running()).put("waiting", waiting()).put("damaged", sum(ScrubStatus::damaged))
                 .put("blobs_checked", sum(ScrubStatus::blobsChecked)).put("blobs_wrong", sum(ScrubStatus::blobsWrong))
                 .put("shards_checked", sum(ScrubStatus::shardsChecked)).put("bytes_checked", sum(ScrubStatus::bytesChecked))
                 .put("shards", sum(ScrubStatus::shardsInAll)).put("bytes", sum(ScrubStatus::bytesInAll))

@@ -44,7 +44,7 @@ class RetiringCommandsTest {
 
     private static DrainsAre drains(long left) {
         return new DrainsAre(List.of(new Drain(DISK, left, 12_345, left == 0 ? Optional.empty() : Optional.of(125L))),
-                "as fast as the disks go");
+                "at its limit of 16 calls at a time");
     }
 
     @Test
@@ -101,7 +101,7 @@ class RetiringCommandsTest {
                 DISK       STATUS    LEFT      OF        DONE  ETA      OSD
                 /srv/d7    DRAINING  3,000     12,345    75%   2m 5s    osd4
 
-                Speed: as fast as the disks go
+                Speed: at its limit of 16 calls at a time
                 """);
         assertThat(console.ask("osd", "drain-status")).isZero();
         assertThat(console.out).contains("100%").endsWith("Empty: objectio-cli osd remove osd4 /srv/d7\n");

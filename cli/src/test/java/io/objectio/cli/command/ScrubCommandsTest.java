@@ -50,7 +50,7 @@ class ScrubCommandsTest {
         assertThat(console.ask("scrub", "status")).isEqualTo(8);
         assertThat(console.out).isEqualTo("""
                 SCRUB STATUS
-                Running:    2 of 4 disks
+                Running:    2 of 4 disks, 1 of them waiting
                 Checked:    5,442 shards, 40.0GB of 100.0GB
                 Damaged:    2 shards, given to repair: repair status
                 Blobs:      80 read whole, all as committed
@@ -65,6 +65,14 @@ class ScrubCommandsTest {
                   osd1 /srv/disk2: the disk is AWAY: its directory is gone
                   osd1 /srv/disk4: the OSD does not answer
                 """);
+    }
+
+    @Test
+    void foretellsNoEndOfAScrubThatWaitsForItsDisk() {
+        console.store.answer(new ControlScrubs(ScrubOrder.STATUS, Optional.empty(), Optional.empty()),
+                new ScrubsAre(List.of(some().disks().get(1))));
+        assertThat(console.ask("scrub", "status", "-o", "json")).isZero();
+        assertThat(console.out).contains("\"waiting\" : 1", "\"eta_seconds\" : null");
     }
 
     @Test

@@ -130,7 +130,7 @@ final class RepairAdmin {
             return "the last try failed, tried again soon: " + view.waiting().values().iterator().next();
         }
         String limit = settings.bytesPerSecond() > 0 ? "limited by an operator to " + new ByteRate(settings.bytesPerSecond()) + "; " : "";
-        return limit + view.pace().orElse("as fast as the disks go");
+        return limit + view.pace().orElse("a repair manager is about to take the next task");
     }
 
     // ---- orders
