@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -14,13 +15,16 @@ final class GuardWatch {
     record Look(GuardKeeper.Observed observed, boolean alone) {}
 
     private final Executor later;
-    private final Supplier<Look> look;
+    private final Supplier<Optional<Look>> look;
     private final Consumer<Look> found;
     private final AtomicBoolean due = new AtomicBoolean();
     private volatile long syncing = -1;
 
-    /** later: runs a look after {@link GuardKeeper#PERIOD}, or never where the member has ended; whoever closes it writes the guard then. */
-    GuardWatch(Executor later, Supplier<Look> look, Consumer<Look> found) {
+    /**
+     * @param later runs a look after {@link GuardKeeper#PERIOD}, or never where the member has ended; whoever closes it writes the guard then
+     * @param look empty once Ratis has closed the log, as it does when the group has sent the member away
+     */
+    GuardWatch(Executor later, Supplier<Optional<Look>> look, Consumer<Look> found) {
         this.later = later;
         this.look = look;
         this.found = found;
@@ -39,13 +43,17 @@ final class GuardWatch {
         }
     }
 
+    private boolean mayChange(Look now) {
+        return !now.alone() || now.observed().flushed().filter(last -> last.index() >= syncing).isEmpty();
+    }
+
     private void lookNow() {
         due.set(false);
         boolean more = true;
         try {
-            Look now = look.get();
-            found.accept(now);
-            more = !now.alone() || now.observed().flushed().filter(last -> last.index() >= syncing).isEmpty();
+            Optional<Look> now = look.get();
+            now.ifPresent(found);
+            more = now.filter(this::mayChange).isPresent();
         } finally {
             if (more) {
                 soon();

@@ -241,10 +241,13 @@ final class MemberStart<R> {
 
     private static boolean alone(RaftServer.Division division) { return division.getRaftConf().getAllPeers().size() == 1; }
 
-    private static GuardWatch.Look look(RaftServer.Division division) {
+    private static Optional<GuardWatch.Look> look(RaftServer.Division division) {
+        if (division.getInfo().getLifeCycleState().isClosingOrClosed()) {
+            return Optional.empty();
+        }
         RaftLog raftLog = division.getRaftLog();
         TermIndex flushed = raftLog.getTermIndex(raftLog.getFlushIndex());
         Optional<LogPosition> position = Optional.ofNullable(flushed).map(found -> new LogPosition(found.getTerm(), found.getIndex()));
-        return new GuardWatch.Look(new GuardKeeper.Observed(position, division.getInfo().getCurrentTerm()), alone(division));
+        return Optional.of(new GuardWatch.Look(new GuardKeeper.Observed(position, division.getInfo().getCurrentTerm()), alone(division)));
     }
 }

@@ -15,10 +15,12 @@ class GuardWatchTest {
     private final List<Long> seen = new ArrayList<>();
     private long synced = 7;
     private boolean alone = true;
+    private boolean open = true;
     private final GuardWatch watch = new GuardWatch(later::add, this::look, look -> seen.add(synced));
 
-    private GuardWatch.Look look() {
-        return new GuardWatch.Look(new GuardKeeper.Observed(Optional.of(new LogPosition(1, synced)), 1), alone);
+    private Optional<GuardWatch.Look> look() {
+        return Optional.of(new GuardWatch.Look(new GuardKeeper.Observed(Optional.of(new LogPosition(1, synced)), 1), alone))
+                .filter(_ -> open);
     }
 
     @Test
@@ -34,6 +36,16 @@ class GuardWatchTest {
         watch.syncs(10);
         assertThat(later).hasSize(1);
         assertThat(seen).containsExactly(7L, 9L);
+    }
+
+    @Test
+    void looksNoMoreAtALogThatIsClosed() {
+        alone = false;
+        watch.syncs(8);
+        open = false;
+        later.remove().run();
+        assertThat(later).isEmpty();
+        assertThat(seen).isEmpty();
     }
 
     @Test
