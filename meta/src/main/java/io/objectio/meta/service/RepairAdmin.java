@@ -120,17 +120,20 @@ final class RepairAdmin {
             return "no repair manager is in touch with the metadata leader";
         }
         if (view.candidates().isEmpty()) {
-            return queue == 0 && waiting == 0
-                    ? "nothing to repair"
-                    : waiting + " slots are on disks that are away: they are waited for, or there is no other disk to take them ("
-                            + map.disks().stream().filter(disk -> map.writable(disk.id())).count() + " disks take shards)";
+            return queue == 0 && waiting == 0 ? "nothing to repair" : noDisk(map, waiting);
         }
         boolean allWait = view.candidates().stream().allMatch(candidate -> view.waiting().containsKey(candidate.work()));
         if (allWait) {
-            return "the last try failed, tried again soon: " + view.waiting().values().iterator().next();
+            return (waiting > 0 ? noDisk(map, waiting) + "; of the rest " : "") + "the last try failed, tried again soon: "
+                    + view.waiting().values().iterator().next();
         }
         String limit = settings.bytesPerSecond() > 0 ? "limited by an operator to " + new ByteRate(settings.bytesPerSecond()) + "; " : "";
         return limit + view.pace().orElse("a repair manager is about to take the next task");
+    }
+
+    private static String noDisk(ClusterMap map, long slots) {
+        return slots + " slots are on disks that are away: they are waited for, or there is no other disk to take them ("
+                + map.disks().stream().filter(disk -> map.writable(disk.id())).count() + " disks take shards)";
     }
 
     // ---- orders

@@ -37,7 +37,10 @@ final class RepairForecast {
 
     private final Deque<Step> lately = new ArrayDeque<>();
     private Optional<Volume> last = Optional.empty();
+    /** When the step under way began; a rest begins it anew. */
     private long lastAt;
+    /** Without another shard by then, repair stands still. */
+    private long nextDue;
     private long lastRested;
     /** Seconds; 0 without a limit. */
     private double byteAtTheLimit;
@@ -77,6 +80,7 @@ final class RepairForecast {
             // Where bytes wait for the limit longer than for disks and pauses, pauses slow only what shards cost beside their bytes.
             boolean limitRules = byteAtTheLimit * worked > SLOWEST_BYTE * seconds;
             learn(new Step(seconds, limitRules ? seconds : worked, more.shards(), more.bytes()));
+            nextDue = now + (long) (1e9 * (REST_SECONDS + byteAtTheLimit * (double) more.bytes()));
             beginStep(all, rested, now);
         }
     }
@@ -100,9 +104,9 @@ final class RepairForecast {
         }
     }
 
-    /** Seconds until that much more is made; empty while nothing is. */
+    /** Seconds until that much more is made; empty while nothing is, unless the last bytes are still being paid for at the limit. */
     Optional<Long> seconds(Volume left, long now) {
-        if (lately.isEmpty() || (now - lastAt) / 1e9 > REST_SECONDS) {
+        if (lately.isEmpty() || now - nextDue > 0) {
             return Optional.empty();
         }
         Costs costs = costs();

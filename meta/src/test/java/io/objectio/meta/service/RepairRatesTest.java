@@ -84,6 +84,31 @@ class RepairRatesTest {
     }
 
     @Test
+    @DisplayName("S30: a repair that stands still has no ETA, though its worker goes on reporting")
+    void saysNoEndWhileNothingIsMade() {
+        Volume left = new Volume(1_000, 16_000);
+        for (int second = 0; second <= 120; second++) {
+            rates.report(ONE, figures(1, Math.min(second, 10) * 20L), second * SECOND);
+            if (second > 30) {
+                assertThat(rates.etaSeconds(left, second * SECOND)).as("after %d s", second).isEmpty();
+            }
+        }
+        rates.report(ONE, figures(1, 220), 121 * SECOND);
+        assertThat(rates.etaSeconds(left, 121 * SECOND)).as("it goes on").isPresent();
+    }
+
+    @Test
+    @DisplayName("S30: a repair that waits for its limit after a large shard keeps its ETA")
+    void foretellsTheEndWhileALargeShardIsPaidFor() {
+        RepairReport.Brakes low = new RepairReport.Brakes(SMALL, 0);
+        for (int second = 0; second <= 50; second++) {
+            rates.report(ONE, small(second < 2 ? 0 : 64, low), second * SECOND);
+        }
+
+        assertThat(rates.etaSeconds(new Volume(640, 640 * SMALL), 50 * SECOND)).isPresent();
+    }
+
+    @Test
     @DisplayName("R21: reports twice, late, or of another start of the worker count once")
     void repeatedAndLateReportsChangeNothing() {
         rates.report(ONE, figures(1, 0), 0);
