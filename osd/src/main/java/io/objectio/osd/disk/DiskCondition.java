@@ -12,7 +12,7 @@ import java.util.Optional;
  * <pre>
  * event             effect                                            why
  * READ_ERROR        counted; suspect; too many in an hour: failed    one bad sector is not a bad disk
- * WRITE_ERROR       failed                                            after a failed write or sync nothing is known of the bytes
+ * WRITE_ERROR       failed                                            after a failed write or sync nothing is known of the bytes; a segment that was removed
  * SUPERBLOCK_ERROR  failed                                            a disk that cannot say who it is
  * HUNG              failed                                            an I/O past its deadline
  * FAILED_BY_ORDER   failed                                            an operator or a test

@@ -260,7 +260,8 @@ public final class FileDiskIo implements DiskIo {
 
     /** Sorts a failure by what it means; Java names a few cases by type and leaves the rest to the text of errno. */
     static DiskIoException failure(String operation, Path path, IOException cause) {
-        String text = String.valueOf(cause.getMessage());
+        // Its own message is the path once more.
+        String text = cause instanceof NoSuchFileException ? "no such file or directory" : String.valueOf(cause.getMessage());
         String lower = text.toLowerCase(Locale.ROOT);
         Kind kind = switch (cause) {
             case NoSuchFileException _ -> Kind.NOT_FOUND;

@@ -8,6 +8,7 @@ import io.objectio.osd.disk.DiskFile;
 import io.objectio.osd.disk.DiskIo;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
+import io.objectio.osd.disk.FileIdentity;
 import io.objectio.protocol.meta.SyncMethod;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -15,8 +16,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -220,6 +223,20 @@ public final class SegmentSet implements AutoCloseable {
     /** Whether the segment is known, good or bad. */
     public synchronized boolean isKnown(long sequence) {
         return fileBytes.containsKey(sequence);
+    }
+
+    /** Sequences of the segments that are open. */
+    synchronized NavigableSet<Long> openNow() { return new TreeSet<>(open.keySet()); }
+
+    /** Whether the segment is open and its path leads to no file or to another one. Not so of one that {@link #remove} has taken. */
+    boolean hasLostItsName(long sequence) throws DiskIoException {
+        Optional<FileIdentity> held = identityOfOpen(sequence);
+        return held.isPresent() && !held.equals(io.identify(layout.segment(sequence))) && isKnown(sequence);
+    }
+
+    /** Not by {@code get}, which would count as a use. */
+    private synchronized Optional<FileIdentity> identityOfOpen(long sequence) {
+        return open.values().stream().filter(one -> one.sequence() == sequence).findFirst().map(one -> one.file().identity());
     }
 
     /** Cuts a segment and syncs it. */

@@ -23,15 +23,17 @@ public final class ShardLog implements AutoCloseable {
     private final LogWriter writer;
     private final SegmentReader reader;
     private final SegmentUse use;
+    private final RemovedSegments removed;
 
     private ShardLog(SegmentSet segments, ShardTable table, SegmentMaker maker, LogWriter writer,
-            SegmentUse use) {
+            SegmentUse use, BooleanSupplier present) {
         this.segments = segments;
         this.table = table;
         this.maker = maker;
         this.writer = writer;
         this.reader = new SegmentReader(segments);
         this.use = use;
+        this.removed = new RemovedSegments(segments, writer, present);
     }
 
     /**
@@ -49,7 +51,7 @@ public final class ShardLog implements AutoCloseable {
         SegmentMaker maker = new SegmentMaker(segments, background, config, Math.max(highest, end.segment()) + 1);
         SegmentUse use = new SegmentUse(maker.firstSequence());
         LogWriter writer = new LogWriter(disk, config, segments, maker, table, use, end, health, ticker, present);
-        return new ShardLog(segments, table, maker, writer, use);
+        return new ShardLog(segments, table, maker, writer, use, present);
     }
 
     public void start() { writer.start(); }
@@ -95,6 +97,16 @@ public final class ShardLog implements AutoCloseable {
 
     /** All segments with their lengths. */
     public NavigableMap<Long, Long> segmentBytes() { return segments.known(); }
+
+    /** Whether the segment's file was there at the start or was made since, and is not compacted. */
+    public boolean hasSegment(long sequence) {
+        return segments.isKnown(sequence);
+    }
+
+    /** One look for an open segment whose file somebody has removed, see {@link RemovedSegments}. One thread, which may wait for the disk. */
+    public Optional<Long> lookForRemovedSegment() throws DiskIoException {
+        return removed.look();
+    }
 
     /** Segments that the writer is done with, with their lengths. */
     public Map<Long, Long> closedSegments() {

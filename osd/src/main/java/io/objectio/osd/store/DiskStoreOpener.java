@@ -94,13 +94,24 @@ public final class DiskStoreOpener {
             SuperblockStore superblock = SuperblockStore.open(io, root);
             try {
                 return open(root, superblock, cluster, config, listener);
-            } catch (DiskIoException | DiskRefused | RuntimeException e) {
+            } catch (DiskIoException e) {
+                try (superblock) {
+                    throw e.kind() == DiskIoException.Kind.NOT_FOUND && superblock.stillThere(io)
+                            ? incomplete(root, e)
+                            : DiskRefused.of(root, e);
+                }
+            } catch (DiskRefused | RuntimeException e) {
                 superblock.close();
                 throw e;
             }
         } catch (DiskIoException e) {
             throw DiskRefused.of(root, e);
         }
+    }
+
+    private static DiskRefused incomplete(Path root, DiskIoException missing) {
+        return new DiskRefused(Reason.IO_ERROR, "disk " + root + " lacks a part of itself: " + missing.getMessage()
+                + ". Put that back, or make the disk anew: objectio-cli osd disk-fail, then osd disk-init --force", missing);
     }
 
     private DiskStore open(Path root, SuperblockStore superblock, ClusterId cluster, DiskStoreConfig config, DiskHealth.Listener listener)

@@ -6,6 +6,7 @@ import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.index.IndexException;
+import io.objectio.osd.segment.ShardLog;
 import io.objectio.osd.segment.ShardTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,17 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** The shards of a disk as its index has them, and whether the files of the large ones are there. Called on threads that may wait for the disk. */
+/** The shards of a disk as its index has them, and whether their files are there. Called on threads that may wait for the disk. */
 final class Inventory {
     private final DiskIo io;
     private final DiskLayout layout;
+    private final ShardLog log;
     private final ShardTable table;
     private final BooleanSupplier present;
 
-    Inventory(DiskIo io, DiskLayout layout, ShardTable table, BooleanSupplier present) {
+    Inventory(DiskIo io, DiskLayout layout, ShardLog log, BooleanSupplier present) {
         this.io = io;
         this.layout = layout;
-        this.table = table;
+        this.log = log;
+        this.table = log.table();
         this.present = present;
     }
 
@@ -38,6 +41,10 @@ final class Inventory {
     }
 
     private boolean isFileGone(ShardId shard, IndexEntry entry) throws DiskIoException, IndexException {
+        if (!log.hasSegment(entry.segment())) {
+            // Compaction may have moved it since the page was read.
+            return table.find(shard).filter(now -> now.segment() == entry.segment()).isPresent();
+        }
         if (entry.kind() != IndexEntry.Kind.LARGE || io.identify(layout.largeFile(shard, entry.fileNumber())).isPresent()) {
             return false;
         }

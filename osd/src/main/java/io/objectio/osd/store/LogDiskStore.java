@@ -51,7 +51,7 @@ final class LogDiskStore implements DiskStore {
         this.reader = new ShardReader(parts.io(), parts.layout(), parts.log().table(), parts.log().reader(), parts.health(), parts.memory(),
                 parts.errors(), config.maxCachedHeads(), upkeep::present, cached);
         this.reads = new ShardReads(parts, gate, reader,
-                new Inventory(parts.io(), parts.layout(), parts.log().table(), upkeep::present));
+                new Inventory(parts.io(), parts.layout(), parts.log(), upkeep::present));
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a disk needs while time passes: calls that hang are given up, its directory and its space are looked at, its log gets checkpoints and compaction.
+ * What a disk needs while time passes: calls that hang are given up, its directory, its open segments and its space are looked at, its log gets checkpoints and compaction.
  * tick: one thread; the work is done on the disk's own threads.
  */
 final class StoreUpkeep {
@@ -88,6 +88,8 @@ final class StoreUpkeep {
             if (!present()) {
                 return;
             }
+            parts.log().lookForRemovedSegment().ifPresent(segment -> parts.health().report(DiskEvent.WRITE_ERROR,
+                    parts.layout().segment(segment) + " was removed or replaced while it was in use"));
             parts.space().look();
         } catch (DiskIoException e) {
             parts.errors().count(String.valueOf(e.getMessage()));

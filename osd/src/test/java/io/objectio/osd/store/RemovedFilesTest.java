@@ -1,0 +1,69 @@
+package io.objectio.osd.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.objectio.osd.disk.DiskLayout;
+import io.objectio.osd.disk.DiskRefused;
+import io.objectio.osd.disk.DiskState;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Somebody removes files of a disk. Those that are open can still be read and written, and are gone with the next start. */
+class RemovedFilesTest extends FaultyStoreFixture {
+    private final DiskLayout layout = new DiskLayout(root);
+
+    @Test
+    @DisplayName("S14: a disk fails when the segment that it writes is removed, and acknowledges no more shards")
+    void failsWhenItsSegmentIsRemoved() throws Exception {
+        try (DiskStore store = open()) {
+            assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
+            disk.unlink(layout.segment(1));
+
+            tickUntilFailed(store);
+            assertThat(store.stats().stateCause()).contains(layout.segment(1).toString(), "removed");
+            assertThat(get(put(store, 2))).isInstanceOf(WriteResult.Unavailable.class);
+        }
+    }
+
+    @Test
+    @DisplayName("S14: the shards of an older segment that was removed are lost in the inventory, and can be written again")
+    void knowsWhatWasInARemovedSegment() throws Exception {
+        try (DiskStore store = open()) {
+            assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
+        }
+        try (DiskStore store = open()) {
+            assertThat(get(put(store, 2))).isInstanceOf(WriteResult.Stored.class);
+            assertThat(verify(store, 1)).as("its segment is open from here on").isInstanceOf(ShardVerification.Intact.class);
+            disk.unlink(layout.segment(1));
+            tickUntilFailed(store);
+        }
+        try (DiskStore store = open()) {
+            assertThat(get(store.list(Optional.empty(), 10))).filteredOn(ShardEntry::lost).extracting(ShardEntry::shard)
+                    .containsExactly(Shards.id(1));
+            assertThat(verify(store, 2)).isInstanceOf(ShardVerification.Intact.class);
+            assertThat(get(store.quarantine(Shards.id(1)))).isInstanceOf(QuarantineResult.Quarantined.class);
+            assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
+            assertThat(verify(store, 1)).isInstanceOf(ShardVerification.Intact.class);
+        }
+    }
+
+    @Test
+    @DisplayName("S5: a disk that lacks one of its folders is broken, not absent")
+    void aDiskWithoutItsFolderOfLargeShardsIsNotCalledAbsent() throws Exception {
+        disk.unlink(layout.large());
+
+        assertThatThrownBy(this::open).hasMessageContaining(layout.large().toString()).hasMessageContaining("osd disk-init")
+                .isInstanceOfSatisfying(DiskRefused.class, refused -> assertThat(refused.reason()).isEqualTo(DiskRefused.Reason.IO_ERROR));
+        disk.assertNothingOpen();
+    }
+
+    private static void tickUntilFailed(DiskStore store) {
+        await().until(() -> {
+            store.tick();
+            return store.stats().state() == DiskState.FAILED;
+        });
+    }
+}
