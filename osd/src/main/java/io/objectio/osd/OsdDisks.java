@@ -180,6 +180,9 @@ final class OsdDisks implements Disks, AutoCloseable {
             DiskStore store = opener.open(slot.path(), opened);
             if (isOtherCopy(store.identity())) {
                 slot.toCompare();
+            } else if (store.identity().mount().isFirst()) {
+                // What was due at this path was due for the disk before it.
+                slot.compared();
             }
             Optional<String> wrong = takeIn(slot, store, opened, superblock);
             if (wrong.isPresent()) {

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.FailureDomain;
+import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
+import io.objectio.common.time.Clock;
+import io.objectio.common.time.RandomSource;
+import io.objectio.osd.disk.DiskFormatter;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.report.FakeMeta;
 import io.objectio.osd.store.Shards;
@@ -12,6 +16,7 @@ import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.osd.OsdRequest.DiskFault;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Reason;
+import java.nio.file.Files;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +45,25 @@ class FailedDisksReturnTest extends OsdNodeFixture {
             files.switchOff(disk("a"));
             passUntil(() -> state(node, 0) == DiskState.HEALTHY);
             assertThat(meta.told(Mutation.DiskCompared.class)).extracting(Mutation.DiskCompared::disk).containsExactly(first);
+        }
+    }
+
+    @Test
+    @DisplayName("A new disk at the path of one that never came back is not taken for failed")
+    void aNewDiskInheritsNoComparison() throws Exception {
+        try (OsdNode node = start(disk("a"), disk("b"))) {
+            files.switchOn(disk("a"), DiskFault.EIO);
+            passUntil(() -> state(node, 0) == DiskState.FAILED);
+            Files.delete(disk("a").resolve("large"));
+            files.switchOff(disk("a"));
+            passUntil(() -> node.disks().getFirst().cause().contains("lacks a part of itself"));
+
+            DiskId made = new DiskFormatter(files, Clock.system(), RandomSource.secure()).format(disk("new"), CLUSTER, OSD,
+                    Incarnation.of(1, 2));
+            Files.move(disk("a"), disk("broken"));
+            Files.move(disk("new"), disk("a"));
+            passUntil(() -> state(node, 0) == DiskState.HEALTHY);
+            assertThat(meta.told(Mutation.DiskCompared.class)).extracting(Mutation.DiskCompared::disk).doesNotContain(made);
         }
     }
 
