@@ -366,11 +366,11 @@ class DiskStoreTest {
         put(store, 1, Shards.bytes(1, 5000));
         Path hidden = folder.resolve("hidden");
         Files.move(root, hidden);
-        waitFor(store, DiskState.AWAY);
+        Ticks.until(store, DiskState.AWAY);
         assertThat(put(store, 2, Shards.bytes(2, 5000))).isInstanceOf(WriteResult.Unavailable.class);
         assertThat(store.read(Shards.id(1), 0, 100).join()).isInstanceOf(ShardRead.Unavailable.class);
         Files.move(hidden, root);
-        waitFor(store, DiskState.SUSPECT);
+        Ticks.until(store, DiskState.SUSPECT);
         store.compared();
         assertReads(store, Shards.id(1), Shards.bytes(1, 5000));
         assertThat(put(store, 2, Shards.bytes(2, 5000))).isInstanceOf(WriteResult.Stored.class);
@@ -399,7 +399,7 @@ class DiskStoreTest {
         assertThat(store.checkpoint().join()).isFalse();
 
         Files.move(hidden, root);
-        waitFor(store, DiskState.SUSPECT);
+        Ticks.until(store, DiskState.SUSPECT);
         store.compared();
         assertReads(store, Shards.id(1), large);
         assertThat(writeInCells(store, Shards.id(3), Shards.bytes(3, 2 << 20), 256 << 10)).isInstanceOf(WriteResult.Stored.class);
@@ -414,14 +414,5 @@ class DiskStoreTest {
         Files.move(root, folder.resolve("hidden"));
         assertThat(store.read(Shards.id(1), 0, 100).join()).isInstanceOf(ShardRead.Unavailable.class);
         assertThat(states).containsExactly(DiskState.AWAY);
-    }
-
-    /** Ticks until the watch's look is done; the store's close waits for its threads, so a bounded number of looks is enough. */
-    private static void waitFor(DiskStore store, DiskState wanted) {
-        for (int i = 0; i < 100_000 && store.stats().state() != wanted; i++) {
-            store.tick();
-            Thread.onSpinWait();
-        }
-        assertThat(store.stats().state()).isEqualTo(wanted);
     }
 }

@@ -2,7 +2,6 @@ package io.objectio.osd.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.DiskRefused;
@@ -22,7 +21,7 @@ class RemovedFilesTest extends FaultyStoreFixture {
             assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
             disk.unlink(layout.segment(1));
 
-            tickUntilFailed(store);
+            Ticks.until(store, DiskState.FAILED);
             assertThat(store.stats().stateCause()).contains(layout.segment(1).toString(), "removed");
             assertThat(get(put(store, 2))).isInstanceOf(WriteResult.Unavailable.class);
         }
@@ -38,7 +37,7 @@ class RemovedFilesTest extends FaultyStoreFixture {
             assertThat(get(put(store, 2))).isInstanceOf(WriteResult.Stored.class);
             assertThat(verify(store, 1)).as("its segment is open from here on").isInstanceOf(ShardVerification.Intact.class);
             disk.unlink(layout.segment(1));
-            tickUntilFailed(store);
+            Ticks.until(store, DiskState.FAILED);
         }
         try (DiskStore store = open()) {
             assertThat(get(store.list(Optional.empty(), 10))).filteredOn(ShardEntry::lost).extracting(ShardEntry::shard)
@@ -58,12 +57,5 @@ class RemovedFilesTest extends FaultyStoreFixture {
         assertThatThrownBy(this::open).hasMessageContaining(layout.large().toString()).hasMessageContaining("osd disk-init")
                 .isInstanceOfSatisfying(DiskRefused.class, refused -> assertThat(refused.reason()).isEqualTo(DiskRefused.Reason.IO_ERROR));
         disk.assertNothingOpen();
-    }
-
-    private static void tickUntilFailed(DiskStore store) {
-        await().until(() -> {
-            store.tick();
-            return store.stats().state() == DiskState.FAILED;
-        });
     }
 }

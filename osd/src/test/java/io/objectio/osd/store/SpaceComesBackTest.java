@@ -184,10 +184,7 @@ class SpaceComesBackTest {
         DiskStore store = open();
         put(store, 0, 600);
         disk.space(100L << 20, 1L << 20);
-        for (int i = 0; i < 100_000 && store.stats().state() != DiskState.FULL; i++) {
-            store.tick();
-            Thread.onSpinWait();
-        }
+        Ticks.until(store, DiskState.FULL);
         assertThat(store.put(Shards.put(Shards.id(9999), Shards.bytes(1, LENGTH))).join()).isInstanceOf(WriteResult.Full.class);
         delete(store, LongStream.range(0, 600).filter(number -> number % 20 != 0));
         long before = store.stats().logBytes();

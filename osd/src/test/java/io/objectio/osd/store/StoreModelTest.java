@@ -367,21 +367,13 @@ class StoreModelTest {
         DiskStore store = open();
         assertThat(get(store.put(Shards.put(Shards.id(1), Shards.bytes(1, 5000))))).isInstanceOf(WriteResult.Stored.class);
         disk.space(1L << 30, 10 << 20);
-        tickUntil(store, DiskState.FULL);
+        Ticks.until(store, DiskState.FULL);
         assertThat(get(store.put(Shards.put(Shards.id(2), Shards.bytes(2, 50))))).isInstanceOf(WriteResult.Full.class);
         assertThat(store.openShardWrite("a", Shards.head(Shards.id(3), 2 << 20))).isInstanceOf(WriteOpening.Refused.class);
         assertThat(get(store.delete(List.of(Shards.id(1)))).getFirst()).isEqualTo(new DeleteResult.Deleted(Shards.id(1), true));
         disk.space(1L << 30, 900 << 20);
-        tickUntil(store, DiskState.HEALTHY);
+        Ticks.until(store, DiskState.HEALTHY);
         assertThat(get(store.put(Shards.put(Shards.id(2), Shards.bytes(2, 50))))).isInstanceOf(WriteResult.Stored.class);
         store.close();
-    }
-
-    private static void tickUntil(DiskStore store, DiskState wanted) {
-        for (int i = 0; i < 1_000_000 && store.stats().state() != wanted; i++) {
-            store.tick();
-            Thread.onSpinWait();
-        }
-        assertThat(store.stats().state()).isEqualTo(wanted);
     }
 }
