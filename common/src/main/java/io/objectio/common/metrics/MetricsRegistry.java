@@ -11,7 +11,6 @@ import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryPoolAllocationMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
-import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
 import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Unit;
@@ -57,11 +56,11 @@ public final class MetricsRegistry {
     }
 
     /**
-     * Adds what the JVM says of itself: memory, collections, threads. All that the client's {@code JvmMetrics} has but native memory: asking for it
-     * takes a tenth of a second of each start, and a JVM answers only where it was started to track it.
+     * Adds what the JVM says of itself: memory, collections, threads. All that the client's {@code JvmMetrics} has but states of threads
+     * ({@link ThreadCounts}) and native memory: asking for it takes a tenth of a second of each start, and a JVM answers only where it was started to track it.
      */
     public MetricsRegistry withJvm() {
-        JvmThreadsMetrics.builder().register(registry);
+        ThreadCounts.addTo(this);
         JvmBufferPoolMetrics.builder().register(registry);
         JvmClassLoadingMetrics.builder().register(registry);
         JvmCompilationMetrics.builder().register(registry);
