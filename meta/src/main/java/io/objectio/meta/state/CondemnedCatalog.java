@@ -19,7 +19,9 @@ import io.objectio.protocol.wire.FieldWriter;
 import io.objectio.protocol.wire.Fields;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Shards that may be deleted. Condemning is final: no commit that names such a blob is accepted.
@@ -203,44 +205,49 @@ final class CondemnedCatalog {
 
     /** May the disk be about to delete that shard? Then it counts for nothing there. */
     static boolean doomed(Rows rows, ShardId shard, DiskId disk) {
-        byte[] prefix = Keys.condemned(shard.pg(), shard.blob(), shard.index(), disk);
-        try (RowCursor cursor = rows.cursor(Family.CONDEMNED, prefix, Keys.behind(prefix))) {
-            if (!cursor.valid()) {
-                return false;
-            }
-            Optional<SessionId> oldest = SessionCatalog.open(rows, 1).stream().findFirst();
-            for (; cursor.valid(); cursor.next()) {
-                Mark mark = Mark.of(cursor.value());
-                if (!mark.deleted() || passed(mark, oldest)) {
-                    return true;
-                }
-            }
+        return doomed(rows, marks(rows, shard, disk));
+    }
+
+    private static boolean doomed(Rows rows, Map<Incarnation, Mark> marks) {
+        if (marks.isEmpty()) {
             return false;
         }
+        Optional<SessionId> oldest = SessionCatalog.open(rows, 1).stream().findFirst();
+        return marks.values().stream().anyMatch(mark -> !mark.deleted() || passed(mark, oldest));
     }
 
     /** The shard is wanted on that disk again, and is there anew: it is not to be deleted once more. Only where it is not {@link #doomed}. */
     static void wanted(RowBatch rows, ShardId shard, DiskId disk) {
-        byte[] prefix = Keys.condemned(shard.pg(), shard.blob(), shard.index(), disk);
-        try (RowCursor cursor = rows.cursor(Family.CONDEMNED, prefix, Keys.behind(prefix))) {
-            for (; cursor.valid(); cursor.next()) {
-                Incarnation incarnation = Fields.getIncarnation(KeyReader.at(cursor.key(), prefix.length));
-                rows.delete(Family.TASKS, index(Mark.of(cursor.value()), shard, disk, incarnation));
-                rows.delete(Family.CONDEMNED, cursor.key());
-            }
-        }
+        remove(rows, shard, disk, marks(rows, shard, disk));
     }
 
     /** Takes the shard on that disk for good if it is not {@link #doomed}; what was to be deleted once more is not. False: it counts for nothing. */
     static boolean reclaimed(RowBatch rows, ShardId shard, DiskId disk) {
-        if (!marked(rows, shard, disk)) {
-            return true;
-        }
-        if (doomed(rows, shard, disk)) {
+        Map<Incarnation, Mark> marks = marks(rows, shard, disk);
+        if (doomed(rows, marks)) {
             return false;
         }
-        wanted(rows, shard, disk);
+        remove(rows, shard, disk, marks);
         return true;
+    }
+
+    /** Of each life of the disk. */
+    private static Map<Incarnation, Mark> marks(Rows rows, ShardId shard, DiskId disk) {
+        byte[] prefix = Keys.condemned(shard.pg(), shard.blob(), shard.index(), disk);
+        Map<Incarnation, Mark> marks = new TreeMap<>();
+        try (RowCursor cursor = rows.cursor(Family.CONDEMNED, prefix, Keys.behind(prefix))) {
+            for (; cursor.valid(); cursor.next()) {
+                marks.put(Fields.getIncarnation(KeyReader.at(cursor.key(), prefix.length)), Mark.of(cursor.value()));
+            }
+        }
+        return marks;
+    }
+
+    private static void remove(RowBatch rows, ShardId shard, DiskId disk, Map<Incarnation, Mark> marks) {
+        marks.forEach((incarnation, mark) -> {
+            rows.delete(Family.TASKS, index(mark, shard, disk, incarnation));
+            rows.delete(Family.CONDEMNED, Keys.condemned(shard.pg(), shard.blob(), shard.index(), disk, incarnation));
+        });
     }
 
     private static boolean passed(Mark mark, Optional<SessionId> oldestOpen) {

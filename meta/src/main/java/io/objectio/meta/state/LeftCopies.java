@@ -36,6 +36,8 @@ final class LeftCopies {
         byte[] all = Keys.pg(id);
         int seen = 0;
         byte[] last = behind.orElse(all);
+        // One look in place of one for each blob.
+        boolean excepted = rows.any(Family.EXCEPTIONS, all, Keys.behind(all));
         try (RowCursor cursor = rows.cursor(Family.BLOBS, behind.map(Keys::next).orElse(all), Keys.behind(all))) {
             for (; cursor.valid(); cursor.next()) {
                 if (!step.hasRoom() || ++seen > MAX_ROWS_PER_STEP) {
@@ -43,7 +45,7 @@ final class LeftCopies {
                 }
                 last = cursor.key();
                 BlobId blob = KeyReader.at(last, all.length).blob();
-                List<ShardException> exceptions = BlobCatalog.exceptions(rows, id, blob);
+                List<ShardException> exceptions = excepted ? BlobCatalog.exceptions(rows, id, blob) : List.of();
                 if (!ShardHomes.named(pg.get(), exceptions, slot, disk)) {
                     CondemnedCatalog.condemn(step, new ShardId(id, blob, slot), disk, incarnation);
                 }

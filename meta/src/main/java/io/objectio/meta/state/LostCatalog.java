@@ -85,8 +85,8 @@ final class LostCatalog {
         Forgotten forgotten = forgotten(rows);
         boolean mayBeForgotten = seen < forgotten.number()
                 && (seen != ShardPlaced.WITH_ITS_BLOB || shard.blob().session().compareTo(forgotten.session()) <= 0);
-        return mayBeForgotten
-                || rows.get(Family.TASKS, key(shard, disk, incarnation)).filter(number -> RowFields.toLong(number) > seen).isPresent();
+        return mayBeForgotten || (seen < last(rows)
+                && rows.get(Family.TASKS, key(shard, disk, incarnation)).filter(number -> RowFields.toLong(number) > seen).isPresent());
     }
 
     /** Did any shard of a blob get lost somewhere that is still known? For the blob of a commit, which is new, one look says no. */
