@@ -8,6 +8,7 @@ import io.objectio.common.id.Epoch;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.time.Ticker;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -36,6 +37,7 @@ public final class MetaDoor {
     private static final Duration ATTEMPT = Duration.ofSeconds(10);
     private static final long FIRST_PAUSE_MILLIS = 10;
     private static final long MAX_PAUSE_MILLIS = 500;
+    private static final int MAX_FINDINGS = 1_000;
 
     private final Rpc rpc;
     private final List<String> addresses;
@@ -76,6 +78,17 @@ public final class MetaDoor {
             return blobs;
         }
         throw unexpected(request, answer);
+    }
+
+    /** Hints: what does not fit into one request is left to the next read or scrub. */
+    void report(List<Finding> findings) throws OutOfReachException, InterruptedException {
+        if (!findings.isEmpty()) {
+            MetaRequest request = new MetaRequest.ReportFindings(findings.subList(0, Math.min(findings.size(), MAX_FINDINGS)));
+            MetaResponse answer = ask(request);
+            if (!(answer instanceof MetaResponse.FindingsTaken)) {
+                throw unexpected(request, answer);
+            }
+        }
     }
 
     /** What apply answered. Only for mutations that need no session. */

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells meta of single shards that are durable. */
+/** Tells meta of single shards that are durable, and of damaged ones that were met on the way. */
 final class Placing {
     private static final Logger log = LoggerFactory.getLogger(Placing.class);
 
@@ -49,6 +49,7 @@ final class Placing {
         if (!refused.isEmpty()) {
             log.info("placed shards not taken over count={} first={}", refused.size(), refused.getFirst());
         }
+        meta.report(made.values().stream().flatMap(one -> one.damaged().stream()).distinct().toList());
         return taken;
     }
 

@@ -5,6 +5,8 @@ import io.objectio.common.id.BlobId;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.id.ShardId;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Reason;
@@ -38,8 +40,15 @@ final class Rebuilding {
     /** One shard. */
     record Key(PgId pg, BlobId blob, int index) {}
 
-    /** sources: works out the indexes that it was made from, which only a check asks for; none where it was there already or was not made. */
-    record Made(Outcome outcome, Supplier<List<Integer>> sources) {}
+    /**
+     * Both are empty where it was there already or was not made.
+     *
+     * @param sources works out the indexes that it was made from, which only a check asks for
+     * @param damaged sources that it had to be made without
+     */
+    record Made(Outcome outcome, Supplier<List<Integer>> sources, List<Finding> damaged) {
+        Made(Outcome outcome) { this(outcome, List::of, List.of()); }
+    }
 
     /** disk: whose OSD makes the shards, for itself and for others; bytes: to be written to each disk. */
     private record Batch(DiskId disk, String address, List<BlobPlan> plans, Map<DiskId, Long> bytes) {}
@@ -155,7 +164,7 @@ final class Rebuilding {
 
     private static void all(Batch batch, Outcome outcome, Map<Key, Made> made) {
         batch.plans().forEach(
-                plan -> plan.targets().forEach(target -> made.put(key(plan, target.place().index()), new Made(outcome, List::of))));
+                plan -> plan.targets().forEach(target -> made.put(key(plan, target.place().index()), new Made(outcome))));
     }
 
     private void taken(BlobPlan plan, RebuildResult result, CodingScheme scheme, Map<Key, Made> made) {
@@ -167,17 +176,17 @@ final class Rebuilding {
             Place place = target.place();
             TargetResult what = byIndex.get(place.index());
             Made one = switch (what) {
-                case null -> new Made(new Outcome.NotNow("the OSD said nothing of it"), List::of);
+                case null -> new Made(new Outcome.NotNow("the OSD said nothing of it"));
                 case TargetResult.Placed _ -> {
                     gate.succeeded(place.disk());
                     figures.wrote(place.disk(), length);
-                    yield new Made(new Outcome.Durable(), () -> used(plan, place.index(), result.faults(), scheme));
+                    yield new Made(new Outcome.Durable(), () -> used(plan, place.index(), result.faults(), scheme), damaged(result));
                 }
                 case TargetResult.AlreadyThere _ -> {
                     gate.succeeded(place.disk());
-                    yield new Made(new Outcome.Durable(), List::of);
+                    yield new Made(new Outcome.Durable());
                 }
-                case TargetResult.Failed failed -> new Made(outcome(plan, failed, result.faults()), List::of);
+                case TargetResult.Failed failed -> new Made(outcome(plan, failed, result.faults()));
             };
             if (one.outcome() instanceof Outcome.NotNow(var why) && what instanceof TargetResult.Failed(var _, var disk, var reason, var _)
                     && targetsFault(reason)) {
@@ -185,6 +194,16 @@ final class Rebuilding {
             }
             made.put(key(plan, place.index()), one);
         }
+    }
+
+    private static List<Finding> damaged(RebuildResult result) {
+        List<Finding> damaged = new ArrayList<>(0);
+        for (SourceFault fault : result.faults()) {
+            if (fault.kind() == RebuildResult.Kind.CORRUPT) {
+                damaged.add(new Finding(new ShardId(result.pg(), result.blob(), fault.index()), fault.disk(), Finding.Kind.CORRUPT));
+            }
+        }
+        return damaged;
     }
 
     private static Key key(BlobPlan plan, int index) { return new Key(plan.blob().row().pg(), plan.blob().row().blob(), index); }

@@ -177,6 +177,10 @@ final class FakeCluster implements Rpc {
             case MetaRequest.GetRepairBlobs(var _, var named) -> new MetaResponse.RepairBlobs(group(),
                     named.stream().filter(blobs::containsKey).map(this::row).toList(), Optional.empty(), false, 0);
             case MetaRequest.Submit submit -> new MetaResponse.Submitted(apply(submit.mutation()));
+            case MetaRequest.ReportFindings(var findings) -> {
+                findings.forEach(one -> doubted.add(new RepairTask.CheckedBlob(PG, one.shard().blob(), List.of(one.shard().index()))));
+                yield new MetaResponse.FindingsTaken(findings.size());
+            }
             default -> throw new AssertionError("not expected: " + request);
         };
     }
@@ -304,6 +308,9 @@ final class FakeCluster implements Rpc {
                 .filter(source -> readable(source.disk())
                         && on(source.disk()).contains(new ShardId(wanted.pg(), wanted.blob(), source.index())))
                 .map(RebuildBlob.Place::index).distinct().count();
+        List<RebuildResult.SourceFault> faults = wanted.sources().stream()
+                .filter(source -> damaged.getOrDefault(source.disk(), Set.of()).contains(new ShardId(PG, wanted.blob(), source.index())))
+                .map(source -> new RebuildResult.SourceFault(source.index(), source.disk(), RebuildResult.Kind.CORRUPT, "crc")).toList();
         List<TargetResult> results = new ArrayList<>();
         for (RebuildBlob.Place target : wanted.targets()) {
             ShardId shard = new ShardId(wanted.pg(), wanted.blob(), target.index());
@@ -318,7 +325,7 @@ final class FakeCluster implements Rpc {
                 shardsRead += wanted.scheme().k();
             }
         }
-        return new RebuildResult(wanted.pg(), wanted.blob(), results, List.of(), 4096, 1024);
+        return new RebuildResult(wanted.pg(), wanted.blob(), results, faults, 4096, 1024);
     }
 
     @Override

@@ -89,6 +89,22 @@ class WorkerTest {
     }
 
     @Test
+    @DisplayName("R9, D20: a damaged source that a rebuild meets is mended too, without a read or a scrub")
+    void mendsADamagedSource() throws Exception {
+        FakeCluster cluster = filled(1, 0, 10);
+        ShardId rotten = new ShardId(FakeCluster.PG, FakeCluster.blob(4), 0);
+        cluster.on(FakeCluster.disk(1)).remove(rotten);
+        cluster.damaged.put(FakeCluster.disk(1), new HashSet<>(List.of(rotten)));
+        cluster.lose(3, 7);
+
+        try (Worker _ = start(cluster)) {
+            await(() -> cluster.moved() && cluster.lacking().isEmpty());
+        }
+        assertThat(cluster.rebuilds).isEqualTo(11);
+        assertThat(cluster.problems).isEmpty();
+    }
+
+    @Test
     void makesTwoLostShardsOfABlobInOneReading() throws Exception {
         FakeCluster cluster = filled(1, 0, 100);
         cluster.lose(3, 7);
