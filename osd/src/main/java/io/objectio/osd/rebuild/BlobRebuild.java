@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * 1 look at each target       good there: done; other bytes: refused; damaged: remembered
- * 2 for each piece            read a copy or k survivors (the next piece meanwhile), compare granule CRCs, decode, append
- * 3 the CRC of the commit     differs: sources whose own CRC is not the commit's are out, again from the start
+ * 2 for each piece            read a copy or k survivors (the next piece meanwhile), decode, append
+ * 3 the CRC of the commit     differs: again from the start, without sources whose own CRC is not the commit's, and each granule is checked
  * 4 damaged ones put aside    only now that the good bytes are proven; then the new ones made durable
  * </pre>
  *
@@ -70,6 +70,8 @@ final class BlobRebuild {
     private final Map<ShardTarget, ShardTarget.Found> open = new LinkedHashMap<>();
     private final Map<Place, Read> reads = new HashMap<>();
     private Map<ShardTarget, CrcSum> made = Map.of();
+    /** Whether sources' granules are checked: only to find out who is to blame, as each wrong byte changes what is made (docs/decisions/0015). */
+    private boolean suspicious;
     private long bytesRead;
     private long bytesWritten;
 
@@ -135,7 +137,12 @@ final class BlobRebuild {
             if (wrong.isEmpty()) {
                 return;
             }
-            excludeCulprits(wrong.getFirst());
+            if (!excludeWrongShards() && suspicious) {
+                throw new RebuildFailed(Reason.WRONG_CRC,
+                        String.format("shard %d was made with crc %08x, the commit says %08x, and no source is to blame",
+                                wrong.getFirst().place().index(), crcOf(wrong.getFirst()), expected(wrong.getFirst().place())));
+            }
+            suspicious = true;
         }
     }
 
@@ -146,8 +153,8 @@ final class BlobRebuild {
 
     private int expected(Place place) { return blob.shardCrcs().get(place.index()); }
 
-    /** Sources that were read whole and are not what was committed; each granule of them was right, so it is another shard or an older one. */
-    private void excludeCulprits(ShardTarget wrong) throws RebuildFailed {
+    /** Sources that were read whole and were written with other CRCs than were committed: another shard or an older one. Whether there were any. */
+    private boolean excludeWrongShards() {
         boolean found = false;
         for (Map.Entry<Place, Read> read : reads.entrySet()) {
             int crc = read.getValue().crc.value();
@@ -157,11 +164,7 @@ final class BlobRebuild {
                         String.format("its bytes have crc %08x and the commit says %08x", crc, expected(read.getKey())));
             }
         }
-        if (!found) {
-            throw new RebuildFailed(Reason.WRONG_CRC,
-                    String.format("shard %d was made with crc %08x, the commit says %08x, and no source is to blame",
-                            wrong.place().index(), crcOf(wrong), expected(wrong.place())));
-        }
+        return found;
     }
 
     private void copyOrDecode() throws RebuildFailed, InterruptedException {
@@ -207,7 +210,7 @@ final class BlobRebuild {
 
     private ShardId shard(int index) { return new ShardId(blob.pg(), blob.blob(), index); }
 
-    /** Checked bytes by shard index, enough for all that is wanted; others are asked in the place of those that fail. */
+    /** Bytes by shard index, enough for all that is wanted; others are asked in the place of those that fail. */
     private Map<Integer, Payload> receive(List<Asked> first, long offset) throws RebuildFailed, InterruptedException {
         Map<Integer, Payload> pieces = new HashMap<>();
         boolean complete = false;
@@ -233,7 +236,7 @@ final class BlobRebuild {
         }
     }
 
-    /** The bytes if they are right; the source is out if not. */
+    /** The bytes unless they are seen to be wrong; then the source is out. */
     private Optional<Payload> checked(Asked asked, long offset) throws InterruptedException {
         Place place = asked.place();
         Calls.Answer answer;
@@ -248,7 +251,9 @@ final class BlobRebuild {
             case Calls.Answer.Said(OsdResponse.CellData(CrcList crcs, Payload data, var checkedHere)) -> {
                 int length = pieceLength(offset);
                 if (data.length() == length
-                        && (checkedHere || crcs.equals(CrcList.of(Crc.granules(shard(place.index()), offset, data.bytes()))))) {
+                        && crcs.size() == Crc.granuleCount(length)
+                        && (!suspicious || checkedHere
+                                || crcs.equals(CrcList.of(Crc.granules(shard(place.index()), offset, data.bytes()))))) {
                     Read read = reads.computeIfAbsent(place, _ -> new Read());
                     if (read.bytes == offset) {
                         read.crc.add(blob.blob(), place.index(), offset, crcs, length);

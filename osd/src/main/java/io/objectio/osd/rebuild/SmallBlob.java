@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /** One of the blobs that {@link SmallBlobs} makes together: what was read of it, and the shards that follow from that. One thread. */
 final class SmallBlob {
-    /** What came of a shard; the bytes are valid until the reads are closed. checked: they have their granules' CRCs. */
-    record Shard(ByteBuffer bytes, boolean checked, int shardCrc, CrcList granuleCrcs, Bytes manifest) {}
+    /** What came of a shard; the bytes are valid until the reads are closed. shardCrc: what its record says. */
+    record Shard(ByteBuffer bytes, int shardCrc, Bytes manifest) {}
 
     private final RebuildBlob asked;
     private final int shardLength;
-    /** Those that came and are right, by index. */
+    /** Those that came and are of this blob, by index. */
     private final @Nullable Shard[] read;
     private List<Place> sources = List.of();
     private Bytes manifest = Bytes.empty();
@@ -61,11 +61,10 @@ final class SmallBlob {
         return true;
     }
 
-    /** It is used if the record's own CRC is the commit's, and the bytes have the granule CRCs that came with them. */
+    /** It is used if the record's own CRC is the commit's. Wrong bytes show in {@link #make}: each of them changes what is made. */
     void came(Place from, Shard shard) {
         bytesRead += shard.bytes().remaining();
-        if (shard.bytes().remaining() == shardLength && shard.shardCrc() == asked.shardCrcs().get(from.index())
-                && (shard.checked() || shard.granuleCrcs().equals(granules(from, shard.bytes())))) {
+        if (shard.bytes().remaining() == shardLength && shard.shardCrc() == asked.shardCrcs().get(from.index())) {
             read[from.index()] = shard;
             if (carriesManifest(from) && manifest.length() == 0) {
                 manifest = shard.manifest();

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * <pre>
  * 1 one look at each disk's index    which of them are not there yet
  * 2 a call to each source            brings its shards of as many blobs as an answer holds
- * 3 for each blob                    CRCs compared with record and commit, decoded, the CRC of the commit; 2 again for the next ones
+ * 3 for each blob                    the records' CRCs are the commit's, decoded, the CRC of the commit; 2 again for the next ones
  * 4 logs sync them together          and then they are placed
  * </pre>
  *

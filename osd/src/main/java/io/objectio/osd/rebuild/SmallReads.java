@@ -1,7 +1,6 @@
 package io.objectio.osd.rebuild;
 
 import io.objectio.common.buffer.Bytes;
-import io.objectio.common.checksum.CrcList;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.ShardPart;
@@ -97,10 +96,10 @@ final class SmallReads implements AutoCloseable {
         answers.add(data);
         ByteBuffer bytes = data.data().bytes();
         for (int i = 0; i < call.blobs.size(); i++) {
-            if (data.parts().get(i) instanceof ShardPart.Found(int at, int length, int crc, CrcList granules, Bytes manifest)
+            if (data.parts().get(i) instanceof ShardPart.Found(int at, int length, int crc, _, Bytes manifest)
                     && at >= 0 && length >= 0 && at <= bytes.limit() - length) {
                 call.blobs.get(i).came(call.place,
-                        new SmallBlob.Shard(bytes.slice(at, length), data.checkedHere(), crc, granules, manifest));
+                        new SmallBlob.Shard(bytes.slice(at, length), crc, manifest));
             }
         }
     }

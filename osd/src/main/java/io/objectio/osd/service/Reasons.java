@@ -53,12 +53,13 @@ public final class Reasons {
     /** A read of at most length bytes; what is longer was asked for across a granule's border, and is given back. */
     static OsdResponse of(ShardRead read, int length) {
         return switch (read) {
-            case ShardRead.Intact intact when intact.bytes().length() > length -> {
-                intact.bytes().release();
+            case ShardRead.Found found when found.bytes().length() > length -> {
+                found.bytes().release();
                 yield new Refused(Reason.BAD_REQUEST,
-                        "a read of " + length + " bytes at " + intact.offset() + " of " + intact.shard() + " ends inside a granule");
+                        "a read of " + length + " bytes at " + found.offset() + " of " + found.shard() + " ends inside a granule");
             }
             case ShardRead.Intact intact -> new OsdResponse.CellData(intact.granuleCrcs(), intact.bytes(), true);
+            case ShardRead.Unchecked unchecked -> new OsdResponse.CellData(unchecked.granuleCrcs(), unchecked.bytes(), false);
             case ShardRead.Absent(var shard) -> new Refused(Reason.ABSENT, shard + " is not on this disk");
             case ShardRead.OutOfRange(var shard, var shardLength) ->
                 new Refused(Reason.BAD_REQUEST, shard + " has " + shardLength + " bytes, the read begins behind them");
@@ -73,7 +74,7 @@ public final class Reasons {
         return new OsdResponse.ShardsData(read.parts().stream().map(part -> part
                 .<ShardPart>map(
                         found -> new ShardPart.Found(found.at(), found.length(), found.shardCrc(), found.granuleCrcs(), found.manifest()))
-                .orElseGet(ShardPart.NotRead::new)).toList(), read.bytes(), true);
+                .orElseGet(ShardPart.NotRead::new)).toList(), read.bytes());
     }
 
     static OsdResponse of(ShardLookup lookup) {

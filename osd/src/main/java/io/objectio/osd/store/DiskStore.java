@@ -59,12 +59,15 @@ public interface DiskStore extends AutoCloseable {
      */
     CompletableFuture<ShardRead> read(ShardId shard, long offset, int length);
 
-    /** The same for who may wait while clients are served: on threads of its own, which get a processor last. */
+    /**
+     * The same for who may wait while clients are served: on threads of its own, which get a processor and the device last. A piece of a large shard comes
+     * {@link ShardRead.Unchecked}.
+     */
     CompletableFuture<ShardRead> readInBackground(ShardId shard, long offset, int length);
 
     /**
-     * Reads whole small shards in the background, as many of them as one answer of {@link #MAX_READ_BYTES} has room for, checked granule by granule. What is left out, for this or
-     * whatever reason, can be read alone.
+     * Reads whole small shards in the background, as many of them as one answer of {@link #MAX_READ_BYTES} has room for. Their heads are checked, their bytes
+     * are not. What is left out, for whatever reason, can be read alone.
      */
     CompletableFuture<ShardsRead> readSmall(List<ShardId> shards);
 

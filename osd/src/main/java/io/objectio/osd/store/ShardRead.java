@@ -7,13 +7,24 @@ import io.objectio.osd.disk.DiskState;
 
 /** What became of one shard read. The caller decides per case; there is no "other". */
 public sealed interface ShardRead {
-    /**
-     * Checked bytes of the shard from offset on.
-     *
-     * @param bytes       belongs to the receiver, who releases it
-     * @param granuleCrcs of these bytes, for the next one to check
-     */
-    record Intact(ShardId shard, long shardLength, int shardCrc, long offset, CrcList granuleCrcs, Payload bytes) implements ShardRead {}
+    /** Bytes of the shard from offset on. */
+    sealed interface Found extends ShardRead {
+        ShardId shard();
+
+        long offset();
+
+        /** That these bytes were written with, for the next one to check. */
+        CrcList granuleCrcs();
+
+        /** Belongs to the receiver, who releases it. */
+        Payload bytes();
+    }
+
+    /** They have their CRCs. */
+    record Intact(ShardId shard, long shardLength, int shardCrc, long offset, CrcList granuleCrcs, Payload bytes) implements Found {}
+
+    /** As the disk gave them: the receiver proves them, or what it makes of them. Only {@link DiskStore#readInBackground} answers so. */
+    record Unchecked(ShardId shard, long offset, CrcList granuleCrcs, Payload bytes) implements Found {}
 
     /** Not on this disk. */
     record Absent(ShardId shard) implements ShardRead {}

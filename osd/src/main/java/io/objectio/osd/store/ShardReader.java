@@ -16,6 +16,7 @@ import io.objectio.osd.segment.SegmentReader;
 import io.objectio.osd.segment.ShardTable;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * Reads shards and checks them. No byte leaves before the CRC of its granule was found right.
+ * Reads shards and checks them. No byte leaves as intact before the CRC of its granule was found right.
  *
  * <p>A small shard costs one read of the disk: the index knows place and lengths, and head and data lie together. A large one costs one of its
  * file, and one of the head in the log the first time. Called on the disk's read threads.
@@ -85,7 +86,7 @@ final class ShardReader {
         };
     }
 
-    /** background: it is read for a repair, after which nobody needs it again soon. */
+    /** background: it is read for a repair, which proves what it makes of a large shard, and after which nobody needs it again soon. */
     ShardRead read(ShardId shard, long offset, int length, boolean background) {
         return lookUp(shard, entry -> readAt(shard, entry, offset, length, background), failure -> switch (failure) {
             case ShardLookup.Absent _ -> new ShardRead.Absent(shard);
@@ -225,7 +226,7 @@ final class ShardReader {
                 (head, buffer) -> readFile(shard, entry, head.granuleCrcs(), offset, wanted, buffer, background));
     }
 
-    /** Reads the head and then the data into the same buffer, which is given back unless intact data is in it. */
+    /** Reads the head and then the data into the same buffer, which is given back unless its data is the answer. */
     private Optional<ShardRead> read(ShardId shard, IndexEntry entry, Optional<ReadMemory.Taken> taken, HeadRead first, DataRead then)
             throws DiskIoException {
         if (taken.isEmpty()) {
@@ -240,7 +241,7 @@ final class ShardReader {
             };
             return read;
         } finally {
-            if (read.filter(ShardRead.Intact.class::isInstance).isEmpty()) {
+            if (read.filter(ShardRead.Found.class::isInstance).isEmpty()) {
                 taken.get().giveBack();
             }
         }
@@ -255,8 +256,12 @@ final class ShardReader {
                 io.openCached(path).ifPresent(again -> cached.keep(shard, entry, crcs, again));
             }
             int count = file.read(buffer.buffer().clear().limit(wanted), offset);
-            return Optional.of(count < wanted
-                    ? corruptRead(shard, entry.shardCrc(), 0, "its file ends at " + (offset + count) + " of " + entry.dataLength())
+            if (count < wanted) {
+                return Optional
+                        .of(corruptRead(shard, entry.shardCrc(), 0, "its file ends at " + (offset + count) + " of " + entry.dataLength()));
+            }
+            return Optional.of(background
+                    ? new ShardRead.Unchecked(shard, offset, granules(crcs, offset, wanted), buffer.payload(0, wanted))
                     : counted(checked(shard, entry, crcs, offset, buffer, 0, wanted)));
         } catch (DiskIoException e) {
             if (e.kind() == DiskIoException.Kind.NOT_FOUND) {
@@ -268,17 +273,24 @@ final class ShardReader {
 
     private ShardRead checked(ShardId shard, IndexEntry entry, CrcList all, long offset, ReadMemory.Taken buffer, int dataAt, int wanted) {
         int first = (int) (offset / Crc.GRANULE_BYTES);
-        int[] crcs = new int[Crc.granuleCount(wanted)];
-        for (int i = 0; i < crcs.length; i++) {
+        CrcList crcs = granules(all, offset, wanted);
+        for (int i = 0; i < crcs.size(); i++) {
             int from = i * Crc.GRANULE_BYTES;
             int length = Math.min(Crc.GRANULE_BYTES, wanted - from);
-            crcs[i] = all.get(first + i);
             int actual = Crc.granule(shard.blob(), shard.index(), first + i, buffer.buffer().slice(dataAt + from, length));
-            if (actual != crcs[i]) {
-                return new ShardRead.Corrupt(shard, crcs[i], actual, "granule " + (first + i));
+            if (actual != crcs.get(i)) {
+                return new ShardRead.Corrupt(shard, crcs.get(i), actual, "granule " + (first + i));
             }
         }
-        return new ShardRead.Intact(shard, entry.dataLength(), entry.shardCrc(), offset, CrcList.of(crcs), buffer.payload(dataAt, wanted));
+        return new ShardRead.Intact(shard, entry.dataLength(), entry.shardCrc(), offset, crcs, buffer.payload(dataAt, wanted));
+    }
+
+    /** Those of a piece among all of the shard. */
+    private static CrcList granules(CrcList all, long offset, int length) {
+        int first = (int) (offset / Crc.GRANULE_BYTES);
+        int[] crcs = new int[Crc.granuleCount(length)];
+        Arrays.setAll(crcs, i -> all.get(first + i));
+        return CrcList.of(crcs);
     }
 
     private ShardRead corruptRead(ShardId shard, int expected, int actual, String what) {

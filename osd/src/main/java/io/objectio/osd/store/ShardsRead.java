@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param bytes belongs to the receiver, who releases it
  */
 public record ShardsRead(List<Optional<Part>> parts, Payload bytes) {
-    /** Checked bytes: length of them at at. */
+    /** Length bytes at at, as the disk gave them; the rest is from a head that had its CRC. */
     public record Part(int at, int length, int shardCrc, CrcList granuleCrcs, Bytes manifest) {}
 
     public ShardsRead { parts = List.copyOf(parts); }

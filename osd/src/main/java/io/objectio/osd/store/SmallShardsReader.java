@@ -1,7 +1,5 @@
 package io.objectio.osd.store;
 
-import io.objectio.common.checksum.Crc;
-import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.index.IndexEntry;
@@ -30,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * <p>The page cache is passed by: who reads so many has no use for them a second time, and making room in the cache took more of the processors than
  * the copy out of it.
  *
- * <p>Only what is intact is answered. With anything else the shard is left out, and {@link ShardReader}, which is asked for it alone then, finds out
- * what it is and says so to the disk's health. Called on the disk's read threads.
+ * <p>The bytes are not checked here, as a rebuild proves what it makes of them (docs/decisions/0015). A shard whose head is not right is left out. Either way
+ * {@link ShardReader}, which is asked for it alone then, finds out what it is and says so to the disk's health. Called on the disk's read threads.
  */
 final class SmallShardsReader {
     private static final Logger log = LoggerFactory.getLogger(SmallShardsReader.class);
@@ -108,7 +106,7 @@ final class SmallShardsReader {
         }
     }
 
-    /** Reads neighbours into the buffer from at on and sets the parts of the intact ones; how many bytes of it that took. */
+    /** Reads neighbours into the buffer from at on and sets the parts of those whose heads are right; how many bytes of it that took. */
     private int readRun(List<Wanted> run, ByteBuffer buffer, int at, List<Optional<ShardsRead.Part>> parts) {
         long from = run.getFirst().from();
         int bytes = (int) (run.getLast().from() - from) + run.getLast().blockBytes();
@@ -116,7 +114,7 @@ final class SmallShardsReader {
             Optional<SegmentReader.Blocks> blocks = segments.readOnce(run.getFirst().entry().segment(), from, buffer.slice(at, bytes));
             if (blocks.isPresent()) {
                 for (Wanted one : run) {
-                    parts.set(one.number(), intact(one, blocks.get(), buffer, at + (int) (one.entry().offset() - from)));
+                    parts.set(one.number(), part(one, blocks.get(), at + (int) (one.entry().offset() - from)));
                 }
             }
         } catch (DiskIoException e) {
@@ -125,15 +123,13 @@ final class SmallShardsReader {
         return bytes;
     }
 
-    private static Optional<ShardsRead.Part> intact(Wanted one, SegmentReader.Blocks blocks, ByteBuffer buffer, int recordAt) {
+    private static Optional<ShardsRead.Part> part(Wanted one, SegmentReader.Blocks blocks, int recordAt) {
         if (!(blocks.head(one.shard(), one.entry()) instanceof SegmentReader.Result.Good(SegmentReader.Head head))) {
             return Optional.empty();
         }
         int dataAt = recordAt + SegmentReader.headLength(one.entry());
         int length = (int) one.entry().dataLength();
-        return head.granuleCrcs().equals(CrcList.of(Crc.granules(one.shard(), 0, buffer.slice(dataAt, length))))
-                ? Optional.of(new ShardsRead.Part(dataAt, length, one.entry().shardCrc(), head.granuleCrcs(), head.manifest()))
-                : Optional.empty();
+        return Optional.of(new ShardsRead.Part(dataAt, length, one.entry().shardCrc(), head.granuleCrcs(), head.manifest()));
     }
 
     /** Those that the index has no row of. */

@@ -73,8 +73,8 @@ final class WorkPool implements AutoCloseable {
 
     /** Nobody waits for it any more. */
     private static void release(Object value) {
-        if (value instanceof ShardRead.Intact intact) {
-            intact.bytes().release();
+        if (value instanceof ShardRead.Found found) {
+            found.bytes().release();
         } else if (value instanceof ShardsRead shards) {
             shards.bytes().release();
         }

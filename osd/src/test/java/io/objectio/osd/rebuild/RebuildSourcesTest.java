@@ -3,6 +3,7 @@ package io.objectio.osd.rebuild;
 import static io.objectio.osd.rebuild.RebuildFixture.only;
 import static io.objectio.osd.rebuild.RebuildFixture.without;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.buffer.CountedPayload;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sources that die, lie, are busy, or are not where a row says. */
@@ -62,9 +64,10 @@ class RebuildSourcesTest {
         cluster.assertHolds(6, blob, 5);
     }
 
-    @Test
-    void saysWhatWasWrongWithEachSourceWhenTooFewAreLeft() throws Exception {
-        Blob blob = cluster.stored(1, 4096, 5, 0);
+    @ParameterizedTest
+    @ValueSource(ints = {4096, LARGE})
+    void saysWhatWasWrongWithEachSourceWhenTooFewAreLeft(int length) throws Exception {
+        Blob blob = cluster.stored(1, length, 5, 0);
         cluster.damage(2, blob, 2);
         RebuildResult result = cluster.one(6, cluster.wanted(blob, without(5), cluster.at(5, 6)));
         assertThat(only(result)).isInstanceOfSatisfying(TargetResult.Failed.class, failed -> {
@@ -73,8 +76,8 @@ class RebuildSourcesTest {
                     .contains("shard 2 CORRUPT");
         });
         assertThat(result.faults()).extracting(SourceFault::index, SourceFault::kind)
-                .containsExactlyInAnyOrder(org.assertj.core.groups.Tuple.tuple(0, Kind.ABSENT),
-                        org.assertj.core.groups.Tuple.tuple(2, Kind.CORRUPT));
+                .containsExactlyInAnyOrder(tuple(0, Kind.ABSENT),
+                        tuple(2, Kind.CORRUPT));
         assertThat(RebuildFixture.get(cluster.nodes.get(6).store.verify(blob.shard(5)))).isInstanceOf(ShardVerification.Absent.class);
     }
 
@@ -90,6 +93,30 @@ class RebuildSourcesTest {
             assertThat(fault.index()).isZero();
             assertThat(fault.kind()).isEqualTo(Kind.CORRUPT);
         });
+        cluster.assertHolds(6, blob, 5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4096, 0", "4096, 1", "4096, 2", "4096, 3", "5242880, 0", "5242880, 1", "5242880, 2", "5242880, 3"})
+    @DisplayName("D20: one flipped bit in any source, which nobody checked, shows in what is made; that source is named and another one read")
+    void makesNothingOfARottenSource(int length, int rotten) throws Exception {
+        Blob blob = cluster.stored(1, length, 5);
+        cluster.damage(rotten, blob, rotten);
+        RebuildResult result = cluster.one(6, cluster.wanted(blob, without(5), cluster.at(5, 6)));
+        assertThat(only(result)).isInstanceOf(TargetResult.Placed.class);
+        assertThat(result.faults()).extracting(SourceFault::index, SourceFault::kind).containsExactly(tuple(rotten, Kind.CORRUPT));
+        cluster.assertHolds(6, blob, 5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4096, LARGE})
+    @DisplayName("D20: a rotten copy is not copied")
+    void decodesWhereTheCopyIsRotten(int length) throws Exception {
+        Blob blob = cluster.stored(1, length);
+        cluster.damage(5, blob, 5);
+        RebuildResult result = cluster.one(6, cluster.wanted(blob, without(), cluster.at(5, 6)));
+        assertThat(only(result)).isInstanceOf(TargetResult.Placed.class);
+        assertThat(result.faults()).extracting(SourceFault::index, SourceFault::kind).containsExactly(tuple(5, Kind.CORRUPT));
         cluster.assertHolds(6, blob, 5);
     }
 

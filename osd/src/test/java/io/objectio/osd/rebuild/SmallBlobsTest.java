@@ -187,7 +187,7 @@ class SmallBlobsTest {
                     assertThat(fault.kind()).isEqualTo(Kind.CORRUPT);
                     assertThat(fault.index()).isZero();
                 });
-                assertThat(results.get(i).bytesRead()).as("three in vain and four").isEqualTo(7L * blobs.get(i).shardLength());
+                assertThat(results.get(i).bytesRead()).as("four in vain and four").isEqualTo(8L * blobs.get(i).shardLength());
             } else {
                 assertThat(results.get(i).faults()).isEmpty();
                 assertThat(results.get(i).bytesRead()).isEqualTo(4L * blobs.get(i).shardLength());

@@ -124,10 +124,13 @@ class CachedReadsTest {
     private Path file() throws IOException { return Trees.files(root.resolve("large")).getFirst(); }
 
     private void assertIntact(ShardId shard, CompletableFuture<ShardRead> read, int at) {
-        ShardRead.Intact intact = (ShardRead.Intact) read.join();
-        assertThat(intact.bytes().bytes()).isEqualTo(bytes.slice(at, CELL));
-        assertThat(intact.granuleCrcs()).isEqualTo(Shards.crcs(shard, at, bytes.slice(at, CELL)));
-        intact.bytes().release();
+        assertBytes(shard, (ShardRead.Intact) read.join(), at);
+    }
+
+    private void assertBytes(ShardId shard, ShardRead.Found found, int at) {
+        assertThat(found.bytes().bytes()).isEqualTo(bytes.slice(at, CELL));
+        assertThat(found.granuleCrcs()).isEqualTo(Shards.crcs(shard, at, bytes.slice(at, CELL)));
+        found.bytes().release();
     }
 
     @Test
@@ -173,7 +176,7 @@ class CachedReadsTest {
         write(shard);
         opened.clear();
         for (int round = 0; round < 2; round++) {
-            assertIntact(shard, store.readInBackground(shard, CELL, CELL), CELL);
+            assertBytes(shard, (ShardRead.Unchecked) store.readInBackground(shard, CELL, CELL).join(), CELL);
         }
         assertIntact(shard, store.read(shard, CELL, CELL), CELL);
         assertThat(opened).containsOnly(DiskIo.Mode.READ_ONCE).hasSize(3);

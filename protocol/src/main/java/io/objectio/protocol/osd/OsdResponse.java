@@ -22,7 +22,8 @@ public sealed interface OsdResponse extends Message {
     record Abandoned() implements OsdResponse {}
 
     /**
-     * Intact bytes: the OSD checked the granules, and so does whoever reads.
+     * Bytes with the CRCs that they were written with. For a gateway the OSD has checked them, and so does the gateway. Another OSD may get them unchecked, and
+     * proves them or what it makes of them.
      *
      * @param checkedHere the OSD is in this process, and this is the very memory that it checked: no need to do it again. Never true of what came over a wire
      */
@@ -33,15 +34,9 @@ public sealed interface OsdResponse extends Message {
         public Payload payload() { return data; }
     }
 
-    /**
-     * Whole shards in one piece of memory, one part for each shard in the order asked. What lies between them is nobody's concern.
-     *
-     * @param checkedHere as in {@link CellData}
-     */
-    record ShardsData(List<ShardPart> parts, Payload data, boolean checkedHere) implements OsdResponse {
+    /** Whole shards in one piece of memory, one part for each shard in the order asked. What lies between them is nobody's concern. */
+    record ShardsData(List<ShardPart> parts, Payload data) implements OsdResponse {
         public ShardsData { parts = List.copyOf(parts); }
-
-        public ShardsData(List<ShardPart> parts, Payload data) { this(parts, data, false); }
 
         @Override
         public Payload payload() { return data; }
@@ -49,7 +44,7 @@ public sealed interface OsdResponse extends Message {
 
     /** What became of one shard in ReadShards. */
     sealed interface ShardPart {
-        /** Intact: the OSD checked the granules, and so does whoever reads. It is length bytes at at; the manifest as in Described. */
+        /** Length bytes at at, unchecked: whoever reads proves them, or what it makes of them. The manifest as in Described. */
         record Found(int at, int length, int shardCrc, CrcList granuleCrcs, Bytes manifest) implements ShardPart {}
 
         /** Not among the bytes, whatever the reason: a ReadCell says what is the matter with it, if anything is. */

@@ -217,7 +217,7 @@ final class OsdCodecs {
             }
             case OsdResponse.Quarantined(var outcomes) -> out.list(outcomes, RebuildCodec::putOutcome);
             case OsdResponse.ScrubIs(var status) -> RebuildCodec.putScrub(out, status);
-            case OsdResponse.ShardsData(var parts, _, _) -> out.list(parts, RebuildCodec::putPart);
+            case OsdResponse.ShardsData(var parts, _) -> out.list(parts, RebuildCodec::putPart);
             case OsdResponse.BlobSummed(var plain, var shards, var md5s) -> out.i32(plain).crcs(shards).list(md5s, FieldWriter::bytes);
         }
     }
