@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +60,9 @@ public final class DiskStoreOpener {
     private final ReadMemory memory;
     private final SpaceLedger ledger;
     private final SyncProbe syncs;
+    private final ProcessorShare processors;
+    /** By device: disks that are directories of one have one queue. */
+    private final Map<Long, RightOfWay> ways = new ConcurrentHashMap<>();
     private final Map<DiskId, BadSectors> badSectors = new ConcurrentHashMap<>();
 
     public DiskStoreOpener(DiskIo io, ShardIndex.Opener indexes, Clock clock, Ticker ticker, RandomSource random, ReadMemory memory,
@@ -71,6 +75,7 @@ public final class DiskStoreOpener {
         this.memory = memory;
         this.ledger = ledger;
         this.syncs = new SyncProbe(io, ticker);
+        this.processors = ProcessorShare.ofThisProcess(ticker);
     }
 
     /** Asks a disk that had failed whether it works now; on the caller's thread, which may hang with it. */
@@ -175,7 +180,8 @@ public final class DiskStoreOpener {
                     WorkPool.background("mend-" + name, config.fileThreads(), WorkPool.UNBOUNDED, ticker), feeder, maker,
                     new WorkPool("care-" + name, 1, MAINTENANCE_QUEUE, ticker),
                     new WorkPool("compact-" + name, 1, MAINTENANCE_QUEUE, ticker), new WorkPool("watch-" + name, 1, WATCH_QUEUE, ticker),
-                    reads, writes, method);
+                    reads, writes, method,
+                    ways.computeIfAbsent(superblock.device(), _ -> new RightOfWay(ticker, processors::exceeded, LockSupport::parkNanos)));
             DiskIdentity identity = new DiskIdentity(current.disk(), current.cluster(), current.osd(), current.incarnation(),
                     new DiskMount(current.openings()), current.highestGeneration(), root);
             // Numbers of files need to be unique on the disk: mounts are counted, and no mount makes 2^32 large shards.

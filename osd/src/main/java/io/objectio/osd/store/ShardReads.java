@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** What is asked of a disk's shards, on its read threads; the answers of {@link DiskStore}. Any thread. */
 final class ShardReads {
@@ -32,14 +33,16 @@ final class ShardReads {
 
     CompletableFuture<ShardRead> read(ShardId shard, long offset, int length) {
         Optional<ShardRead> known = refused(shard, offset, length).or(() -> reader.readCached(shard, offset, length));
-        return known.isPresent() ? CompletableFuture.completedFuture(known.get()) : read(shard, offset, length, false);
+        return parts.way().ofClient(known.isPresent()
+                ? CompletableFuture.completedFuture(known.get())
+                : read(shard, parts.reads(), () -> reader.read(shard, offset, length, false)));
     }
 
     CompletableFuture<ShardRead> readInBackground(ShardId shard, long offset, int length) {
         Optional<ShardRead> refused = refused(shard, offset, length);
         return refused.isPresent()
                 ? CompletableFuture.completedFuture(refused.get())
-                : read(shard, offset, length, true);
+                : read(shard, parts.backgroundReads(), () -> parts.way().forRepair(length, () -> reader.read(shard, offset, length, true)));
     }
 
     private Optional<ShardRead> refused(ShardId shard, long offset, int length) {
@@ -53,10 +56,8 @@ final class ShardReads {
         return refused;
     }
 
-    private CompletableFuture<ShardRead> read(ShardId shard, long offset, int length, boolean background) {
-        WorkPool pool = background ? parts.backgroundReads() : parts.reads();
-        return pool.<ShardRead>submit(() -> reader.read(shard, offset, length, background),
-                why -> new ShardRead.Unavailable(shard, gate.state(), why))
+    private CompletableFuture<ShardRead> read(ShardId shard, WorkPool pool, Supplier<ShardRead> read) {
+        return pool.submit(read, why -> new ShardRead.Unavailable(shard, gate.state(), why))
                 .orElseGet(() -> CompletableFuture.completedFuture(new ShardRead.Busy(shard)));
     }
 
@@ -65,7 +66,9 @@ final class ShardReads {
             return CompletableFuture.completedFuture(ShardsRead.nothing(shards.size()));
         }
         served.addAndGet(shards.size());
-        return parts.backgroundReads().<ShardsRead>submit(() -> smallReader.read(shards), _ -> ShardsRead.nothing(shards.size()))
+        return parts.backgroundReads()
+                .submit(() -> parts.way().forRepair(DiskStore.MAX_READ_BYTES, () -> smallReader.read(shards)),
+                        _ -> ShardsRead.nothing(shards.size()))
                 .orElseGet(() -> CompletableFuture.completedFuture(ShardsRead.nothing(shards.size())));
     }
 

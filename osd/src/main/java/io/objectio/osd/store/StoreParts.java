@@ -16,4 +16,4 @@ record StoreParts(DiskIo io, DiskLayout layout, SuperblockStore superblock, Shar
         SpaceKeeper space, ReadMemory memory, ErrorLog errors, WorkPool reads, WorkPool backgroundReads, WorkPool files,
         WorkPool backgroundFiles, WorkPool feeder, WorkPool maker, WorkPool maintenance, WorkPool compaction, WorkPool watch,
         PaceMeter readPace, PaceMeter syncPace,
-        SyncMethod syncs) {}
+        SyncMethod syncs, RightOfWay way) {}

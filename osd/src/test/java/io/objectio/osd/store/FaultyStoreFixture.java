@@ -52,8 +52,10 @@ abstract class FaultyStoreFixture {
 
     DiskStore open(FaultyDisk on, MemoryIndexes with) throws DiskRefused {
         return new DiskStoreOpener(on, with, Clock.system(), nanos::get, RandomSource.seeded(mounts.incrementAndGet()), memory, ledger)
-                .open(root, CLUSTER, CONFIG, (_, _, _) -> {});
+                .open(root, CLUSTER, config(), (_, _, _) -> {});
     }
+
+    DiskStoreConfig config() { return CONFIG; }
 
     static <T> T get(CompletableFuture<T> future) throws Exception { return future.get(20, TimeUnit.SECONDS); }
 

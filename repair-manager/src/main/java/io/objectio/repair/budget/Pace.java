@@ -123,7 +123,7 @@ public final class Pace {
     /** For people. */
     public synchronized String reason() {
         if (level >= maxCalls) {
-            return "at its limit of " + maxCalls + " calls at a time";
+            return "at its limit of " + maxCalls + " calls at a time" + (words.isEmpty() ? "" : "; clients' reads go first");
         }
         return words.values().stream().filter(Word::complains).max(Comparator.comparingInt(Word::micros))
                 .map(word -> String.format("gives way to clients: their p99 is %.1f ms", word.micros() / 1e3)

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -29,6 +30,8 @@ final class Gate {
     private static final long STILL_QUIET_NANOS = Duration.ofSeconds(2).toNanos();
     /** A disk that got nothing for so long is no target any more. */
     private static final long TARGET_NANOS = Duration.ofSeconds(10).toNanos();
+    /** For the first calls of a process classes are loaded and memory is touched, which no priority holds back: one goes for so long, then two. */
+    private static final long COLD_NANOS = Duration.ofMillis(500).toNanos();
 
     /** A disk that failed: how often in a row, until when it is left alone, and why. */
     private record Ban(int failures, long until, String why) {}
@@ -66,6 +69,7 @@ final class Gate {
     /** OSDs that have answered since repair last rested. */
     private final Set<String> answered = new HashSet<>();
     private final RateLimit rate;
+    private OptionalLong firstAt = OptionalLong.empty();
     private int calls;
     private long endedAt;
     private long restUntil;
@@ -151,10 +155,11 @@ final class Gate {
                     wait = Math.max(wait, bytes.keySet().stream().mapToLong(one -> ofDisk(one).waitNanos(now)).max().orElse(0));
                 }
                 boolean room = bytes.keySet().stream().allMatch(one -> running.getOrDefault(one, 0) < config.callsPerDisk());
-                if (wait <= 0 && room && calls < pace.calls()) {
+                if (wait <= 0 && room && calls < callsAllowed(now)) {
                     if (calls == 0 && now - endedAt > RESTED_NANOS) {
                         answered.clear();
                     }
+                    firstAt = OptionalLong.of(firstAt.orElse(now));
                     calls++;
                     lastEndangered = endangered;
                     bytes.forEach((one, length) -> {
@@ -169,6 +174,11 @@ final class Gate {
         } finally {
             lock.unlock();
         }
+    }
+
+    private int callsAllowed(long now) {
+        long steps = (now - firstAt.orElse(now)) / COLD_NANOS;
+        return steps < 2 ? Math.min(pace.calls(), 1 + (int) steps) : pace.calls();
     }
 
     private RateLimit ofDisk(DiskId disk) {

@@ -36,6 +36,14 @@ class PaceTest {
 
         assertThat(pace.calls()).isEqualTo(8);
         assertThat(pace.rest(Duration.ofSeconds(1), false)).isZero();
+        assertThat(pace.reason()).isEqualTo("at its limit of 8 calls at a time");
+    }
+
+    @Test
+    void saysThatClientsGoFirstAtItsLimitToo() {
+        climbToTheLimit();
+
+        assertThat(pace.reason()).isEqualTo("at its limit of 8 calls at a time; clients' reads go first");
     }
 
     @Test

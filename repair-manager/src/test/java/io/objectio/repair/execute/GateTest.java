@@ -9,9 +9,13 @@ import io.objectio.protocol.osd.OsdResponse.Foreground;
 import io.objectio.repair.budget.RepairConfig;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(10)
 class GateTest {
@@ -85,6 +89,29 @@ class GateTest {
         assertThat(byCalls.enter(disk(7), Map.of(disk(7), 1L), false)).isPresent();
         assertThat(byCalls.enter(disk(7), Map.of(disk(7), 1L), false)).isPresent();
         assertThat(byCalls.reason()).isEqualTo("at its limit of 2 calls at a time for a disk");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "499, 1", "500, 2", "999, 2", "1000, 4"})
+    @DisplayName("R23: the first calls of a process go one at a time, then two, whatever clients bear")
+    void beginsGently(long millis, int allowed) throws Exception {
+        Gate gate = gate(0, 0);
+        for (int i = 0; i < 5; i++) {
+            gate.enter(disk(7), Map.of(disk(7), 1L), false).orElseThrow().end("osd7", NOBODY);
+        }
+        now += Duration.ofMillis(millis).toNanos();
+        for (int target = 1; target <= allowed; target++) {
+            assertThat(gate.enter(disk(target), Map.of(disk(target), 1L), false)).isPresent();
+        }
+
+        FutureTask<Optional<Gate.Pass>> more = new FutureTask<>(() -> gate.enter(disk(8), Map.of(disk(8), 1L), false));
+        Thread thread = Thread.ofPlatform().daemon().start(more);
+        while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        gate.limits(true, 0);
+
+        assertThat(more.get()).as("waited until all was paused").isEmpty();
     }
 
     @Test

@@ -1,0 +1,116 @@
+package io.objectio.osd.store;
+
+import io.objectio.common.time.Ticker;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Lets clients' reads of one device go before those of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014).
+ *
+ * <pre>
+ * a read for repair, where                   does
+ * no client has read for two seconds         go at once
+ * 3 MiB of such reads are under way          wait for one of them; one that is slow or hangs counts for a tenth of a second
+ * a client reads, or processors are short    wait, for at most 10 ms a MiB
+ * </pre>
+ *
+ * <p>So clients cannot stop a repair, however many they are. Threads: any. A client's read takes no lock here: a thread of low priority might hold it.
+ */
+final class RightOfWay {
+    private static final long CLIENTS_NANOS = Duration.ofSeconds(2).toNanos();
+    /** What a client finds before it in the device's queue; enough that the device works while bytes are checked. */
+    private static final int ROOM_BYTES = 3 * DiskStore.MAX_READ_BYTES;
+    private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
+    private static final long PATIENCE_NANOS_PER_BYTE = 10;
+    /** About a read of a small shard. */
+    private static final long STEP_NANOS = 500_000;
+
+    private final class Turn {
+        private final long since = ticker.nanos();
+        private final int bytes;
+
+        Turn(int bytes) { this.bytes = bytes; }
+
+        /** May be called twice. */
+        void end() {
+            if (turns.remove(this)) {
+                room.release(bytes);
+            }
+        }
+    }
+
+    private final Ticker ticker;
+    private final BooleanSupplier processorsShort;
+    private final LongConsumer pause;
+    private final Semaphore room = new Semaphore(ROOM_BYTES, true);
+    private final Set<Turn> turns = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger clientsReading = new AtomicInteger();
+    private volatile long clientAt;
+
+    /** pause: holds its thread for about so many nanoseconds. */
+    RightOfWay(Ticker ticker, BooleanSupplier processorsShort, LongConsumer pause) {
+        this.ticker = ticker;
+        this.processorsShort = processorsShort;
+        this.pause = pause;
+        this.clientAt = ticker.nanos() - CLIENTS_NANOS;
+    }
+
+    /** A client's read has begun; gives it back. */
+    <T> CompletableFuture<T> ofClient(CompletableFuture<T> read) {
+        clientAt = ticker.nanos();
+        if (!read.isDone()) {
+            clientsReading.incrementAndGet();
+            CompletableFuture<T> _ = read.whenComplete((_, _) -> clientsReading.decrementAndGet());
+        }
+        return read;
+    }
+
+    /** Runs a read of at most {@link DiskStore#MAX_READ_BYTES} on this thread, when its turn has come. */
+    <T> T forRepair(int bytes, Supplier<T> read) {
+        if (ticker.nanos() - clientAt >= CLIENTS_NANOS || !awaitRoom(bytes)) {
+            return read.get();
+        }
+        Turn turn = new Turn(bytes);
+        turns.add(turn);
+        try {
+            giveWay(bytes * PATIENCE_NANOS_PER_BYTE);
+            return read.get();
+        } finally {
+            turn.end();
+        }
+    }
+
+    /** False if the thread is interrupted. */
+    private boolean awaitRoom(int bytes) {
+        try {
+            do {
+                for (Turn turn : turns) {
+                    if (ticker.nanos() - turn.since >= TURN_NANOS) {
+                        turn.end();
+                    }
+                }
+            } while (!room.tryAcquire(bytes, TURN_NANOS, TimeUnit.NANOSECONDS));
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void giveWay(long patienceNanos) {
+        long left = patienceNanos;
+        while (left >= STEP_NANOS && (clientsReading.get() > 0 || processorsShort.getAsBoolean())) {
+            long before = ticker.nanos();
+            pause.accept(STEP_NANOS);
+            left -= Math.max(STEP_NANOS, ticker.nanos() - before);
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package io.objectio.osd.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@DisplayName("R23: clients' reads go before those of repair")
+@Timeout(60)
+class RightOfWayTest {
+    private static final int MIB = 1 << 20;
+    private static final long MILLI = 1_000_000;
+
+    private final AtomicLong now = new AtomicLong();
+    private final AtomicInteger begun = new AtomicInteger();
+    private final List<CompletableFuture<Void>> held = new ArrayList<>();
+    private volatile boolean processorsShort;
+    private volatile Runnable afterPause = () -> {};
+    private final RightOfWay way = new RightOfWay(now::get, () -> processorsShort, nanos -> {
+        now.addAndGet(nanos);
+        afterPause.run();
+    });
+
+    @AfterEach
+    void endReads() { held.forEach(read -> read.complete(null)); }
+
+    private double millisWaited(int bytes) {
+        long before = now.get();
+        return (double) (way.forRepair(bytes, now::get) - before) / MILLI;
+    }
+
+    private void clientHasRead() { CompletableFuture<String> _ = way.ofClient(CompletableFuture.completedFuture("")); }
+
+    /** Reads that go on until they are completed, each on a thread; returns when each has begun or waits for room. */
+    private void beginReads(int count, int bytes) {
+        for (int i = 0; i < count; i++) {
+            CompletableFuture<Void> end = new CompletableFuture<>();
+            held.add(end);
+            int before = begun.get();
+            Thread thread = Thread.ofPlatform().daemon().start(() -> way.forRepair(bytes, () -> {
+                begun.incrementAndGet();
+                return end.join();
+            }));
+            await().pollInterval(Duration.ofMillis(1))
+                    .until(() -> begun.get() > before || thread.getState() == Thread.State.TIMED_WAITING);
+        }
+    }
+
+    @Test
+    void withoutClientsRepairHasTheWholeMachine() {
+        processorsShort = true;
+        beginReads(8, MIB);
+
+        assertThat(begun).hasValue(8);
+        assertThat(now).hasValue(0);
+    }
+
+    @Test
+    void clientsAreForgottenAfterTwoSeconds() {
+        processorsShort = true;
+        clientHasRead();
+        now.addAndGet(1900 * MILLI);
+        assertThat(millisWaited(MIB)).isPositive();
+
+        now.addAndGet(100 * MILLI);
+        assertThat(millisWaited(MIB)).isZero();
+    }
+
+    @Test
+    void repairWaitsUntilAClientsReadHasEnded() {
+        CompletableFuture<String> read = way.ofClient(new CompletableFuture<>());
+        afterPause = () -> {
+            if (now.get() >= 3 * MILLI) {
+                read.completeExceptionally(new IllegalStateException("one that fails has ended, too"));
+            }
+        };
+
+        assertThat(millisWaited(MIB)).isEqualTo(3);
+        assertThat(millisWaited(MIB)).isZero();
+    }
+
+    @Test
+    void repairWaitsUntilProcessorsAreFree() {
+        clientHasRead();
+        processorsShort = true;
+        afterPause = () -> processorsShort = now.get() < 4 * MILLI;
+
+        assertThat(millisWaited(MIB)).isEqualTo(4);
+    }
+
+    @Test
+    void clientsThatNeverEndCostTenMillisecondsAMiB() {
+        CompletableFuture<String> _ = way.ofClient(new CompletableFuture<>());
+
+        assertThat(millisWaited(MIB)).isBetween(9.0, 11.0);
+        assertThat(millisWaited(MIB / 4)).isBetween(2.0, 3.0);
+        assertThat(millisWaited(4096)).isZero();
+    }
+
+    @Test
+    void pauseThatTakesLongerUsesUpThePatience() {
+        CompletableFuture<String> _ = way.ofClient(new CompletableFuture<>());
+        afterPause = () -> now.addAndGet(20 * MILLI);
+
+        assertThat(millisWaited(MIB)).isLessThan(21);
+    }
+
+    @Test
+    void besideClientsThreeMiBAreUnderWayAtMost() {
+        clientHasRead();
+        beginReads(8, MIB / 2);
+        assertThat(begun).hasValue(6);
+
+        held.getFirst().complete(null);
+        await().until(() -> begun.get() == 7);
+    }
+
+    @Test
+    void readsThatHangDoNotStopTheOtherDisksOfTheDevice() {
+        clientHasRead();
+        beginReads(4, MIB);
+        assertThat(begun).hasValue(3);
+
+        now.addAndGet(100 * MILLI);
+        await().until(() -> begun.get() == 4);
+    }
+
+    @Test
+    void readThatWasLateGivesItsRoomBackOnce() {
+        clientHasRead();
+        long _ = way.forRepair(MIB, () -> {
+            now.addAndGet(100 * MILLI);
+            return way.forRepair(MIB, now::get);
+        });
+        beginReads(4, MIB);
+
+        assertThat(begun).hasValue(3);
+    }
+
+    @Test
+    void readThatFailsGivesItsRoomBack() {
+        clientHasRead();
+        assertThatThrownBy(() -> way.forRepair(MIB, () -> {
+            throw new IllegalStateException("broken");
+        })).hasMessage("broken");
+        beginReads(3, MIB);
+
+        assertThat(begun).hasValue(3);
+    }
+}
