@@ -76,6 +76,8 @@ JVM_FLAGS="--enable-native-access=ALL-UNNAMED --add-modules jdk.incubator.vector
 # of the time. With the JDK's 8 % it stayed at 158 MiB under small uploads, and the collector marked it over and over. No threads that refine cards: one
 # woke twenty times a second for nothing, a sixth of what an idle store did, and pauses under load are as short without it.
 STORE_FLAGS="-Xms64m -XX:GCTimeRatio=99 -XX:G1ConcRefinementThreads=0"
+# What has outlived two collections is mostly there to stay; copied up to fifteen times, it made pauses in a rebuild 11 to 23 ms in place of 5 to 12.
+STORE_FLAGS="$STORE_FLAGS -XX:MaxTenuringThreshold=2"
 # The optimizing compiler gets a method after ten times as many calls as usual: it took one of two cores through the whole first rebuild after a start, for
 # code that was over by then (docs/decisions/0013). Vector code is a hundred times slower without it, so the codec's is as early as usual.
 STORE_FLAGS="$STORE_FLAGS -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000"
