@@ -203,7 +203,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
         <configuration>
           <!-- Only what runs very often is worth the optimizing compiler here: digests and ciphers of the clients. -->
-          <argLine>${objectio.jvm} -Xmx1g -XX:+UseSerialGC -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</argLine>
+          <argLine>${objectio.jvm} -Xmx1g "-Djava.io.tmpdir=${java.io.tmpdir}" -XX:+UseSerialGC -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</argLine>
           <properties>
             <configurationParameters>${objectio.parallel}</configurationParameters>
           </properties>
