@@ -15,7 +15,7 @@ final class OwnCompiler {
     static void stop(Path folder) throws IOException, JMException {
         Path directives = Files.writeString(folder.resolve("compiler.json"), "[{match: \"*.*\", c2: {Exclude: true}}]");
         Object said = ManagementFactory.getPlatformMBeanServer().invoke(new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                "compilerDirectivesAdd", new Object[]{new String[]{directives.toString()}}, new String[]{String[].class.getName()});
+                "compilerDirectivesAdd", new Object[]{new String[]{"\"" + directives + "\""}}, new String[]{String[].class.getName()});
         if (!String.valueOf(said).contains("1 compiler directives added")) {
             throw new IOException("the JVM did not take " + directives + ": " + said);
         }
