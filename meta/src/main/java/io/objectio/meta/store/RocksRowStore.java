@@ -12,6 +12,8 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -57,7 +59,11 @@ public final class RocksRowStore implements RowStore {
      * 5 s, with 7,000 entries to replay on busy cores.
      */
     private static final long FLUSH_ENTRIES = 1_000;
-    /** A listing walks over deleted rows; files with many of them in a row are compacted soon. */
+    /**
+     * A cursor walks over deleted rows until they are compacted away, which in a quiet store is never: each heartbeat paid for all marks of a disk that had
+     * been swept. So many are flushed by the first commit that deletes nothing, and a file that has as many close together is compacted.
+     */
+    private static final int DELETED_IN_A_ROW = 4_000;
     private static final int OPEN_FILES = 512;
 
     private final Path folder;
@@ -72,6 +78,8 @@ public final class RocksRowStore implements RowStore {
     private volatile Applied flushed;
     /** Where the last flush began. Only the thread that commits. */
     private long flushBegun;
+    /** Rows deleted since then. The same thread. */
+    private long deletedUnflushed;
     private volatile boolean closed;
     private int openViews;
 
@@ -150,6 +158,7 @@ public final class RocksRowStore implements RowStore {
     public void commit(RowBatch batch, Applied to) {
         RowStores.checkForward(applied, to);
         checkOpen();
+        long deletedBefore = deletedUnflushed;
         try (WriteBatch writes = new WriteBatch()) {
             List<RocksDBException> refused = new ArrayList<>();
             batch.forEach((family, key, value) -> {
@@ -159,6 +168,7 @@ public final class RocksRowStore implements RowStore {
                         writes.put(handle(family), key, value.get());
                     } else {
                         writes.delete(handle(family), key);
+                        deletedUnflushed++;
                     }
                 } catch (RocksDBException e) {
                     refused.add(e);
@@ -174,7 +184,7 @@ public final class RocksRowStore implements RowStore {
             throw failure("commit " + to, e);
         }
         applied = to;
-        if (to.index() - flushBegun >= FLUSH_ENTRIES) {
+        if (to.index() - flushBegun >= FLUSH_ENTRIES || (deletedUnflushed >= DELETED_IN_A_ROW && deletedUnflushed == deletedBefore)) {
             flush(to, false);
         }
     }
@@ -195,6 +205,7 @@ public final class RocksRowStore implements RowStore {
             throw failure("flush up to " + upTo, e);
         }
         flushBegun = upTo.index();
+        deletedUnflushed = 0;
     }
 
     /** Flushes, then links the files: a checkpoint without RocksDB's own log holds only what is flushed. */
@@ -296,10 +307,18 @@ public final class RocksRowStore implements RowStore {
     private static ColumnFamilyOptions familyOptions(RocksMemory memory, List<AutoCloseable> resources) {
         BloomFilter bloom = new BloomFilter(BLOOM_BITS);
         resources.add(bloom);
-        return new ColumnFamilyOptions().setWriteBufferSize(WRITE_BUFFER_BYTES).setCompressionType(CompressionType.LZ4_COMPRESSION)
+        return forgettingDeletedRows().setWriteBufferSize(WRITE_BUFFER_BYTES).setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setArenaBlockSize(ARENA_BLOCK_BYTES)
                 .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(memory.cache()).setBlockSize(BLOCK_BYTES)
                         .setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true).setFilterPolicy(bloom));
+    }
+
+    /** As text: RocksDB has no Java for this among the options of a family. */
+    private static ColumnFamilyOptions forgettingDeletedRows() {
+        Properties options = new Properties();
+        options.setProperty("table_properties_collectors",
+                "{{id=CompactOnDeletionCollector;window_size=" + 2 * DELETED_IN_A_ROW + ";deletion_trigger=" + DELETED_IN_A_ROW + "}}");
+        return Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(options), () -> "RocksDB refuses " + options);
     }
 
     /** In reverse order of opening; the families before the database. */

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
-import org.rocksdb.RocksDBException;
 
 class RocksRowStoreTest extends RowStoreContract {
     private static final RocksMemory MEMORY = new RocksMemory(16 << 20);
@@ -120,26 +120,50 @@ class RocksRowStoreTest extends RowStoreContract {
 
     @Test
     @DisplayName("a short range costs nothing for the thousands of rows behind it that were deleted: metadata stood still after a disk's sweep")
-    void endsWhereARangeEnds() throws RocksDBException, IOException {
-        try (RocksRowStore swept = RocksRowStore.open(folder.resolve("swept"), MEMORY)) {
-            RowBatch rows = swept.batch();
-            IntStream.range(0, 1000).forEach(i -> rows.put(Family.CONDEMNED, key("b" + i), key("1")));
-            swept.commit(rows, new Applied(1, 1));
-            swept.flush();
-            RowBatch deletions = swept.batch();
-            IntStream.range(0, 1000).forEach(i -> deletions.delete(Family.CONDEMNED, key("b" + i)));
-            swept.commit(deletions, new Applied(1, 2));
-
-            swept.database().setPerfLevel(PerfLevel.ENABLE_COUNT);
-            PerfContext passed = swept.database().getPerfContext();
-            passed.reset();
-            try (RowView view = swept.view(); RowCursor range = view.cursor(Family.CONDEMNED, key("a"), key("b"))) {
-                assertThat(range.valid()).isFalse();
+    void endsWhereARangeEnds() throws IOException {
+        try (RocksRowStore swept = swept(1000)) {
+            assertThat(deletedRowsPassed(swept, view -> {
+                assertThat(view.any(Family.CONDEMNED, key("a"), key("b"))).isFalse();
                 assertThat(view.floor(Family.CONDEMNED, key("c"), key("d"))).isEmpty();
-            } finally {
-                swept.database().setPerfLevel(PerfLevel.DISABLE);
-            }
-            assertThat(passed.getInternalDeleteSkippedCount()).as("deleted rows passed over").isLessThan(10);
+            })).isLessThan(10);
+        }
+    }
+
+    @Test
+    @DisplayName("many deleted rows are not walked over for long: each heartbeat did so after a disk's sweep, and lookups waited behind it")
+    void forgetsDeletedRowsThatAreInTheWay() throws IOException {
+        try (RocksRowStore swept = swept(20_000)) {
+            Consumer<RowView> look = view -> assertThat(view.any(Family.CONDEMNED, key("b"), key("c"))).isFalse();
+            assertThat(deletedRowsPassed(swept, look)).isEqualTo(20_000);
+
+            swept.commit(swept.batch(), new Applied(1, 3));
+
+            await().until(() -> deletedRowsPassed(swept, look) == 0);
+        }
+    }
+
+    /** So many rows that begin with b were flushed and then deleted. */
+    private RocksRowStore swept(int count) throws IOException {
+        RocksRowStore swept = RocksRowStore.open(folder.resolve("swept"), MEMORY);
+        RowBatch rows = swept.batch();
+        IntStream.range(0, count).forEach(i -> rows.put(Family.CONDEMNED, key("b" + i), key("1")));
+        swept.commit(rows, new Applied(1, 1));
+        swept.flush();
+        RowBatch deletions = swept.batch();
+        IntStream.range(0, count).forEach(i -> deletions.delete(Family.CONDEMNED, key("b" + i)));
+        swept.commit(deletions, new Applied(1, 2));
+        return swept;
+    }
+
+    private static long deletedRowsPassed(RocksRowStore store, Consumer<RowView> reading) {
+        store.database().setPerfLevel(PerfLevel.ENABLE_COUNT);
+        try (RowView view = store.view()) {
+            PerfContext passed = store.database().getPerfContext();
+            passed.reset();
+            reading.accept(view);
+            return passed.getInternalDeleteSkippedCount();
+        } finally {
+            store.database().setPerfLevel(PerfLevel.DISABLE);
         }
     }
 
