@@ -97,7 +97,7 @@ final class CondemnedCatalog {
     static MutationAnswer deleted(Step step, ShardsDeleted command) {
         RowBatch rows = step.rows();
         List<ShardId> lost = new ArrayList<>();
-        Optional<SessionId> oldest = SessionCatalog.open(rows, 1).stream().findFirst();
+        Optional<SessionId> oldest = SessionCatalog.oldestOpen(rows);
         for (ShardId shard : command.shards()) {
             byte[] prefix = Keys.condemned(shard.pg(), shard.blob(), shard.index(), command.disk());
             boolean gone = false;
@@ -178,7 +178,7 @@ final class CondemnedCatalog {
         byte[] doomed = index(TaskCatalog.DOOMED_INDEX, disk).toArray();
         take(rows, doomed, Keys.behind(doomed), doomed.length, limit, shards);
         byte[] deleted = index(TaskCatalog.DELETED_INDEX, disk).toArray();
-        Optional<SessionId> oldest = SessionCatalog.open(rows, 1).stream().findFirst();
+        Optional<SessionId> oldest = SessionCatalog.oldestOpen(rows);
         byte[] end = oldest.map(session -> index(TaskCatalog.DELETED_INDEX, disk).i64(session.value()).toArray())
                 .orElse(Keys.behind(deleted));
         take(rows, deleted, end, deleted.length + Long.BYTES, limit, shards);
@@ -205,14 +205,11 @@ final class CondemnedCatalog {
 
     /** May the disk be about to delete that shard? Then it counts for nothing there. */
     static boolean doomed(Rows rows, ShardId shard, DiskId disk) {
-        return doomed(rows, marks(rows, shard, disk));
+        Map<Incarnation, Mark> marks = marks(rows, shard, disk);
+        return !marks.isEmpty() && doomed(marks, SessionCatalog.oldestOpen(rows));
     }
 
-    private static boolean doomed(Rows rows, Map<Incarnation, Mark> marks) {
-        if (marks.isEmpty()) {
-            return false;
-        }
-        Optional<SessionId> oldest = SessionCatalog.open(rows, 1).stream().findFirst();
+    private static boolean doomed(Map<Incarnation, Mark> marks, Optional<SessionId> oldest) {
         return marks.values().stream().anyMatch(mark -> !mark.deleted() || passed(mark, oldest));
     }
 
@@ -222,9 +219,9 @@ final class CondemnedCatalog {
     }
 
     /** Takes the shard on that disk for good if it is not {@link #doomed}; what was to be deleted once more is not. False: it counts for nothing. */
-    static boolean reclaimed(RowBatch rows, ShardId shard, DiskId disk) {
+    static boolean reclaimed(RowBatch rows, ShardId shard, DiskId disk, Optional<SessionId> oldestOpen) {
         Map<Incarnation, Mark> marks = marks(rows, shard, disk);
-        if (doomed(rows, marks)) {
+        if (doomed(marks, oldestOpen)) {
             return false;
         }
         remove(rows, shard, disk, marks);

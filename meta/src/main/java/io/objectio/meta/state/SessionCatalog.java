@@ -134,7 +134,7 @@ final class SessionCatalog {
 
     /** Have all sessions ended that were open when this number was the last one given out? */
     static boolean allEnded(Rows rows, SessionId upTo) {
-        Optional<SessionId> oldest = open(rows, 1).stream().findFirst();
+        Optional<SessionId> oldest = oldestOpen(rows);
         return oldest.isEmpty() || oldest.get().compareTo(upTo) > 0;
     }
 
@@ -142,6 +142,8 @@ final class SessionCatalog {
     static SessionId last(Step step) {
         return SessionId.of(step.generation(), ClusterCatalog.last(step.rows(), Counter.SESSION));
     }
+
+    static Optional<SessionId> oldestOpen(Rows rows) { return open(rows, 1).stream().findFirst(); }
 
     /** Open sessions, oldest first. */
     static List<SessionId> open(Rows rows, int limit) {

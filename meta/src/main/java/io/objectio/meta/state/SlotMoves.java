@@ -9,6 +9,7 @@ import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.PgId;
+import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.command.Command.BeginMove;
 import io.objectio.meta.command.Command.CancelMove;
@@ -133,7 +134,7 @@ final class SlotMoves {
         byte[] from = command.from().map(blob -> Keys.next(Keys.blob(pg.id(), blob))).orElse(all);
         boolean excepted = BlobCatalog.anyRowOf(rows, Family.EXCEPTIONS, pg.id(), command.from(), command.to());
         boolean marked = BlobCatalog.anyRowOf(rows, Family.CONDEMNED, pg.id(), command.from(), command.to());
-        Advance advance = new Advance(command, pg, after, excepted, marked);
+        Advance advance = new Advance(command, pg, after, excepted, marked, SessionCatalog.oldestOpen(rows));
         int walked = 0;
         try (RowCursor cursor = rows.cursor(Family.BLOBS, from, Keys.next(Keys.blob(pg.id(), command.to())))) {
             for (; cursor.valid(); cursor.next()) {
@@ -152,7 +153,8 @@ final class SlotMoves {
     }
 
     /** excepted, marked: whether any of the blobs that it passes has an exception, or a condemned copy. */
-    private record Advance(SlotAdvanced command, PgRow before, PgRow after, boolean excepted, boolean marked) {}
+    private record Advance(SlotAdvanced command, PgRow before, PgRow after, boolean excepted, boolean marked,
+            Optional<SessionId> oldestOpen) {}
 
     /** The cursor goes over a blob. One that has an exception row keeps it; one that is not on the target gets one. */
     private static void pass(RowBatch rows, LossChanges losses, Advance advance, BlobId blob,
@@ -168,7 +170,7 @@ final class SlotMoves {
         Slots was = Slots.of(before, blob, exceptions);
         if (placed && !LostCatalog.lostSince(rows, shard, command.target(), command.incarnation(), command.lossesSeen())
                 && !ShardHomes.holdsAnother(before, exceptions, shard, command.target())
-                && (!advance.marked() || CondemnedCatalog.reclaimed(rows, shard, command.target()))) {
+                && (!advance.marked() || CondemnedCatalog.reclaimed(rows, shard, command.target(), advance.oldestOpen()))) {
             BlobCatalog.recount(rows, losses, before.id(), blob, record, was, Slots.of(after, blob, exceptions));
             return;
         }
