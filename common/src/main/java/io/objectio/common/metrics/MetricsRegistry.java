@@ -12,13 +12,14 @@ import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryPoolAllocationMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
 import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
+import io.prometheus.metrics.model.registry.MetricNameFilter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Unit;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -73,14 +74,13 @@ public final class MetricsRegistry {
     }
 
     /** The exposition in Prometheus' text format. */
-    public void write(OutputStream out) throws IOException {
-        PrometheusTextFormatWriter.create().write(out, registry.scrape());
-    }
+    public String text() { return text(List.of()); }
 
-    public String text() {
+    /** The same of the metrics with these names, for which alone the values are asked; none: of all. */
+    public String text(List<String> names) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            write(out);
+            PrometheusTextFormatWriter.create().write(out, registry.scrape(MetricNameFilter.builder().nameMustBeEqualTo(names).build()));
         } catch (IOException e) {
             throw new UncheckedIOException("writing metrics to memory failed", e);
         }

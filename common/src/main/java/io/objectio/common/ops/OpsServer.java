@@ -19,6 +19,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
@@ -86,17 +87,30 @@ public final class OpsServer implements AutoCloseable {
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-            switch (request.uri()) {
+            QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+            switch (uri.rawPath()) {
                 case "/health/live" -> answer(context, HttpResponseStatus.OK, "text/plain", "alive\n");
                 case "/health", "/health/ready" -> {
                     List<String> obstacles = readiness.obstacles();
                     HttpResponseStatus status = obstacles.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
                     answer(context, status, "application/json", readinessJson(obstacles));
                 }
-                case "/metrics" -> answer(context, HttpResponseStatus.OK, "text/plain; version=0.0.4; charset=utf-8", metrics.text());
+                case "/metrics" -> metrics(context, uri);
                 default ->
                     answer(context, HttpResponseStatus.NOT_FOUND, "text/plain", "there are /health/live, /health/ready and /metrics\n");
             }
+        }
+
+        /** {@code ?name[]=a&name[]=b} gives only those, as with Prometheus' own clients. */
+        private void metrics(ChannelHandlerContext context, QueryStringDecoder uri) {
+            List<String> names;
+            try {
+                names = uri.parameters().getOrDefault("name[]", List.of());
+            } catch (IllegalArgumentException e) {
+                answer(context, HttpResponseStatus.BAD_REQUEST, "text/plain", "the query cannot be read: " + e.getMessage() + "\n");
+                return;
+            }
+            answer(context, HttpResponseStatus.OK, "text/plain; version=0.0.4; charset=utf-8", metrics.text(names));
         }
 
         private static void answer(ChannelHandlerContext context, HttpResponseStatus status, String type, String body) {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.metrics.MetricsRegistry;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,12 @@ class OpsServerTest {
             assertThat(get(client, server, "/other").statusCode()).isEqualTo(404);
             assertThat(get(client, server, "/metrics").body()).contains("objectio_test_things_total{kind=\"good\"} 3.0")
                     .contains("objectio_test_level{name=\"a\"} 7.5");
+            assertThat(get(client, server, "/metrics?name%5B%5D=objectio_test_things_total").body())
+                    .contains("objectio_test_things_total{kind=\"good\"} 3.0").doesNotContain("objectio_test_level");
+            try (Socket raw = new Socket(server.address().getAddress(), server.address().getPort())) {
+                raw.getOutputStream().write("GET /metrics?name=%zz HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                assertThat(raw.getInputStream()).asString(StandardCharsets.US_ASCII).startsWith("HTTP/1.1 400");
+            }
         }
     }
 

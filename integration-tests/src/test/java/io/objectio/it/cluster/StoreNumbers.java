@@ -7,6 +7,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a running store says of itself: the operator's tables and the metrics. */
 public final class StoreNumbers {
@@ -51,10 +53,12 @@ public final class StoreNumbers {
                 .orElseThrow(() -> new IOException("no metric " + name));
     }
 
-    public String metrics() throws IOException, InterruptedException {
+    /** The text of those with these names; none: of all. */
+    public String metrics(String... names) throws IOException, InterruptedException {
         String meta = store.credential("meta");
         int opsPort = Integer.parseInt(meta.substring(meta.lastIndexOf(':') + 1)) + 1;
-        return HTTP.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + opsPort + "/metrics")).build(), BodyHandlers.ofString())
-                .body();
+        String query = Stream.of(names).map(name -> "name%5B%5D=" + name).collect(Collectors.joining("&"));
+        URI uri = URI.create("http://127.0.0.1:" + opsPort + "/metrics?" + query);
+        return HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();
     }
 }

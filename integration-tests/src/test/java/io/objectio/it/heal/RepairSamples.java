@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
-/** What repair has made since this began, five times a second, out of the store's metrics. */
+/** What repair has made since this began, five times a second, out of the store's metrics. Only three are asked for: all of them so often took 3 % of a core. */
 final class RepairSamples implements AutoCloseable {
     private static final long EVERY_NANOS = 200_000_000;
+    private static final String SHARDS = "objectio_repair_shards_total";
+    private static final String READ = "objectio_repair_read_bytes_total";
+    private static final String WRITTEN = "objectio_repair_written_bytes_total";
 
     /** nanos: since the beginning. */
     record Sample(long nanos, long shards, long read, long written) {
@@ -38,10 +41,10 @@ final class RepairSamples implements AutoCloseable {
     }
 
     private Sample sample() throws IOException, InterruptedException {
-        String text = numbers.metrics();
-        return new Sample(Ticker.system().nanos() - began, StoreNumbers.value(text, "objectio_repair_shards_total"),
-                StoreNumbers.value(text, "objectio_repair_read_bytes_total"),
-                StoreNumbers.value(text, "objectio_repair_written_bytes_total"));
+        String text = numbers.metrics(SHARDS, READ, WRITTEN);
+        return new Sample(Ticker.system().nanos() - began, StoreNumbers.value(text, SHARDS),
+                StoreNumbers.value(text, READ),
+                StoreNumbers.value(text, WRITTEN));
     }
 
     private void run() {
