@@ -72,15 +72,15 @@ final class SmallBlobs {
             chooseSources(blobs, missing);
             List<Made> made = new ArrayList<>();
             List<CompletableFuture<WriteResult>> written = new ArrayList<>();
-            try {
-                for (List<SmallBlob> some : SmallReads.portions(blobs)) {
+            for (List<SmallBlob> some : SmallReads.portions(blobs)) {
+                try {
                     if (!readAndMake(some, further, made)) {
                         break;
                     }
+                } finally {
+                    // They are proven, whatever became of the others. A portion at a time, as clients' reads wait for a sync of several MiB.
+                    made.subList(written.size(), made.size()).forEach(one -> written.add(store.put(one.here())));
                 }
-            } finally {
-                // All at once, so that few syncs take them. They are proven, whatever became of the others.
-                made.forEach(one -> written.add(store.put(one.here())));
             }
             memory.onlyWrites(madeBytes(blobs));
             Set<ShardId> durable = further.durable();
