@@ -19,7 +19,7 @@ import java.time.Duration;
  */
 public record RepairConfig(int tasks, int calls, int callsPerDisk, int batchBlobs, ByteSize batchBytes, ByteRate bytesPerSecond,
         ByteRate bytesPerSecondPerDisk, Duration deadline, Duration poll) {
-    public static final RepairConfig DEFAULT = new RepairConfig(6, 12, 5, 64, new ByteSize(16L << 20), new ByteRate(0), new ByteRate(0),
+    public static final RepairConfig DEFAULT = new RepairConfig(8, 12, 5, 64, new ByteSize(16L << 20), new ByteRate(0), new ByteRate(0),
             Duration.ofSeconds(60), Duration.ofSeconds(1));
 
     public RepairConfig {
