@@ -257,6 +257,9 @@ final class Gate {
             if (calls < pace.calls() && running.containsValue(config.callsPerDisk())) {
                 return "at its limit of " + config.callsPerDisk() + " calls at a time for a disk";
             }
+            if (firstAt.isPresent() && callsAllowed(now) < pace.calls()) {
+                return "begins slowly: its first second loads code, which clients would feel";
+            }
             return pace.reason();
         } finally {
             lock.unlock();

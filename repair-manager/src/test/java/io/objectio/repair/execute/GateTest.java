@@ -109,6 +109,7 @@ class GateTest {
         while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
+        assertThat(gate.reason().startsWith("begins slowly")).as(gate.reason()).isEqualTo(millis < 1000);
         gate.limits(true, 0);
 
         assertThat(more.get()).as("waited until all was paused").isEmpty();
