@@ -312,7 +312,8 @@ final class RebuildFixture {
         byte[] start = new byte[Math.min(64, wanted.remaining())];
         wanted.duplicate().get(start);
         for (Path folder : List.of(Path.of("/disk/log"), Path.of(String.format("/disk/large/%02x", blob.id().counter() & 0xff)))) {
-            for (String name : disk.io.list(folder)) {
+            // The next segment is made meanwhile, and renamed.
+            for (String name : disk.io.list(folder).stream().filter(one -> !one.endsWith(".tmp")).toList()) {
                 byte[] content = disk.io.content(folder.resolve(name));
                 int at = indexOf(content, start);
                 if (at >= 0) {
