@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param reservedBytes promised to large shards in the making
  * @param usedBytes     bytes of stored shards
  * @param logBytes      bytes of segments, live or not
- * @param errorCount    I/O errors and corrupt reads since open
+ * @param errorCount    I/O errors and damaged shards since open
  */
 public record DiskStats(DiskState state, String stateCause, long totalBytes, long freeBytes, long reserveBytes, long reservedBytes,
         long usedBytes, long shardCount, long logBytes, long quarantinedCount, long errorCount, Optional<String> lastError, int openWrites,

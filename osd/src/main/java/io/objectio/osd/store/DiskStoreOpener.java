@@ -181,7 +181,7 @@ public final class DiskStoreOpener {
                     new WorkPool("care-" + name, 1, MAINTENANCE_QUEUE, ticker),
                     new WorkPool("compact-" + name, 1, MAINTENANCE_QUEUE, ticker), new WorkPool("watch-" + name, 1, WATCH_QUEUE, ticker),
                     reads, writes, method,
-                    ways.computeIfAbsent(superblock.device(), _ -> new RightOfWay(ticker, processors::exceeded, LockSupport::parkNanos)));
+                    ways.computeIfAbsent(superblock.device(), _ -> new RightOfWay(ticker, processors::restNanos, LockSupport::parkNanos)));
             DiskIdentity identity = new DiskIdentity(current.disk(), current.cluster(), current.osd(), current.incarnation(),
                     new DiskMount(current.openings()), current.highestGeneration(), root);
             // Numbers of files need to be unique on the disk: mounts are counted, and no mount makes 2^32 large shards.

@@ -48,8 +48,7 @@ final class LogDiskStore implements DiskStore {
         this.writes = new ShardWrites(parts, gate, config, firstFileNumber, compaction::deleted);
         this.upkeep = new StoreUpkeep(parts, gate, config, identity, writes, compaction);
         this.cached = new CachedShards(parts.ticker());
-        this.reader = new ShardReader(parts.io(), parts.layout(), parts.log().table(), parts.log().reader(), parts.health(), parts.memory(),
-                parts.errors(), config.maxCachedHeads(), upkeep::present, cached);
+        this.reader = new ShardReader(parts, config.maxCachedHeads(), upkeep::present, cached);
         this.reads = new ShardReads(parts, gate, reader,
                 new Inventory(parts.io(), parts.layout(), parts.log(), upkeep::present));
     }

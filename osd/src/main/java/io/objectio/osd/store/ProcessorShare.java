@@ -36,7 +36,8 @@ final class ProcessorShare {
         return new ProcessorShare(ticker, system::getProcessCpuTime, system.getAvailableProcessors());
     }
 
-    synchronized boolean exceeded() {
+    /** How long the process would have to rest to be within its share again; zero if it is. */
+    synchronized long restNanos() {
         long now = ticker.nanos();
         if (now - lookedAt >= LOOK_NANOS) {
             long usedNow = used.nanos();
@@ -45,6 +46,6 @@ final class ProcessorShare {
             lookedAt = now;
             usedThen = usedNow;
         }
-        return overNanos > 0;
+        return (long) Math.max(0, overNanos / SHARE);
     }
 }

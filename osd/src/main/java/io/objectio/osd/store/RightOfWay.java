@@ -8,9 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 
 /**
  * Lets clients' reads of one device go before those of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014).
@@ -18,7 +17,7 @@ import java.util.function.Supplier;
  * <pre>
  * a read for repair, where                   does
  * no client has read for two seconds         go at once
- * 3 MiB of such reads are under way          wait for one of them; one that is slow or hangs counts for a tenth of a second
+ * 4 MiB of such reads are under way          wait for one of them; one that is slow or hangs counts for a tenth of a second
  * a client reads, or processors are short    wait, for at most 10 ms a MiB
  * </pre>
  *
@@ -27,11 +26,15 @@ import java.util.function.Supplier;
 final class RightOfWay {
     private static final long CLIENTS_NANOS = Duration.ofSeconds(2).toNanos();
     /** What a client finds before it in the device's queue; enough that the device works while bytes are checked. */
-    private static final int ROOM_BYTES = 3 * DiskStore.MAX_READ_BYTES;
+    private static final int ROOM_BYTES = 4 * DiskStore.MAX_READ_BYTES;
     private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
     private static final long PATIENCE_NANOS_PER_BYTE = 10;
     /** About a read of a small shard. */
     private static final long STEP_NANOS = 500_000;
+
+    interface Read<T, E extends Exception> {
+        T get() throws E;
+    }
 
     private final class Turn {
         private final long since = ticker.nanos();
@@ -48,17 +51,17 @@ final class RightOfWay {
     }
 
     private final Ticker ticker;
-    private final BooleanSupplier processorsShort;
+    private final LongSupplier processorsRest;
     private final LongConsumer pause;
     private final Semaphore room = new Semaphore(ROOM_BYTES, true);
     private final Set<Turn> turns = ConcurrentHashMap.newKeySet();
     private final AtomicInteger clientsReading = new AtomicInteger();
     private volatile long clientAt;
 
-    /** pause: holds its thread for about so many nanoseconds. */
-    RightOfWay(Ticker ticker, BooleanSupplier processorsShort, LongConsumer pause) {
+    /** processorsRest: as {@link ProcessorShare#restNanos}; pause: holds its thread for about so many nanoseconds. */
+    RightOfWay(Ticker ticker, LongSupplier processorsRest, LongConsumer pause) {
         this.ticker = ticker;
-        this.processorsShort = processorsShort;
+        this.processorsRest = processorsRest;
         this.pause = pause;
         this.clientAt = ticker.nanos() - CLIENTS_NANOS;
     }
@@ -73,8 +76,11 @@ final class RightOfWay {
         return read;
     }
 
-    /** Runs a read of at most {@link DiskStore#MAX_READ_BYTES} on this thread, when its turn has come. */
-    <T> T forRepair(int bytes, Supplier<T> read) {
+    /**
+     * Runs a read of at most {@link DiskStore#MAX_READ_BYTES} on this thread, when its turn has come. It should be the disk's part alone: the device is idle
+     * while those whose turn it is look something up.
+     */
+    <T, E extends Exception> T forRepair(int bytes, Read<T, E> read) throws E {
         if (ticker.nanos() - clientAt >= CLIENTS_NANOS || !awaitRoom(bytes)) {
             return read.get();
         }
@@ -105,12 +111,18 @@ final class RightOfWay {
         }
     }
 
+    /** For processors in one pause: each waking costs some of what it waits for. */
     private void giveWay(long patienceNanos) {
         long left = patienceNanos;
-        while (left >= STEP_NANOS && (clientsReading.get() > 0 || processorsShort.getAsBoolean())) {
+        while (left >= STEP_NANOS) {
+            long rest = processorsRest.getAsLong();
+            if (rest == 0 && clientsReading.get() == 0) {
+                return;
+            }
+            long nanos = Math.clamp(rest, STEP_NANOS, left);
             long before = ticker.nanos();
-            pause.accept(STEP_NANOS);
-            left -= Math.max(STEP_NANOS, ticker.nanos() - before);
+            pause.accept(nanos);
+            left -= Math.max(nanos, ticker.nanos() - before);
         }
     }
 }

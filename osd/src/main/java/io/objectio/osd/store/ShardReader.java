@@ -1,6 +1,5 @@
 package io.objectio.osd.store;
 
-import io.objectio.common.buffer.BufferPool;
 import io.objectio.common.checksum.Crc;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.ShardId;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.zip.CRC32C;
 
 /**
  * Reads shards and checks them. No byte leaves as intact before the CRC of its granule was found right.
@@ -33,12 +31,8 @@ import java.util.zip.CRC32C;
 final class ShardReader {
     /** A place that goes away under a reader (compaction, deletion) is looked up again; more often than this is not believed. */
     private static final int MAX_LOOKUPS = 4;
-    /** Of a shard that is checked, read at once; more than any record's head. */
-    private static final int CHECK_BYTES = 4 * Crc.GRANULE_BYTES;
     /** A smaller piece is one of a few, and the page cache reads the next ones ahead. */
     private static final int LARGE_READ = 2 * Crc.GRANULE_BYTES;
-    /** More than a disk has threads that check. Nobody waits for one: time that a thread waits counts as its disk's, and a disk that hangs has its own. */
-    private static final int CHECKS_AT_ONCE = 8;
 
     /** How a try to read at a place ended: with an answer, or with the place gone. */
     private interface Attempt<T> {
@@ -60,23 +54,25 @@ final class ShardReader {
     private final DiskHealth health;
     private final ReadMemory memory;
     private final ErrorLog errors;
+    private final RightOfWay way;
     private final BooleanSupplier present;
     private final Map<IndexEntry, SegmentReader.Head> heads;
     private final PiecesRead pieces;
     private final CachedShards cached;
-    private final BufferPool checks = new BufferPool("checks of shards", CHECK_BYTES, CHECKS_AT_ONCE);
+    private final WholeShardCheck whole;
 
-    ShardReader(DiskIo io, DiskLayout layout, ShardTable table, SegmentReader segments, DiskHealth health, ReadMemory memory,
-            ErrorLog errors, int maxCachedHeads, BooleanSupplier present, CachedShards cached) {
-        this.io = io;
-        this.layout = layout;
-        this.table = table;
-        this.segments = segments;
-        this.health = health;
-        this.memory = memory;
-        this.errors = errors;
+    ShardReader(StoreParts parts, int maxCachedHeads, BooleanSupplier present, CachedShards cached) {
+        this.io = parts.io();
+        this.layout = parts.layout();
+        this.table = parts.log().table();
+        this.segments = parts.log().reader();
+        this.health = parts.health();
+        this.memory = parts.memory();
+        this.errors = parts.errors();
+        this.way = parts.way();
         this.present = present;
         this.cached = cached;
+        this.whole = new WholeShardCheck(parts, present);
         this.pieces = new PiecesRead(maxCachedHeads);
         this.heads = new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1;
@@ -132,7 +128,7 @@ final class ShardReader {
                     case SegmentReader.Result.Good(SegmentReader.Head head) -> Optional.of(new ShardLookup.Present(
                             new ShardHead(shard, head.header().scheme(), entry.dataLength(), head.manifest()), head.granuleCrcs(),
                             entry.shardCrc()));
-                    case SegmentReader.Result.Bad(String what) -> Optional.of(corrupt(shard, entry.shardCrc(), 0, what));
+                    case SegmentReader.Result.Bad(String what) -> Optional.of(errors.corrupt(shard, entry, 0, what));
                     case SegmentReader.Result.Gone _ -> Optional.empty();
                 };
             } finally {
@@ -142,7 +138,7 @@ final class ShardReader {
     }
 
     ShardVerification verify(ShardId shard) {
-        ShardLookup found = lookUp(shard, entry -> verifyAt(shard, entry), failure -> failure);
+        ShardLookup found = lookUp(shard, entry -> whole.at(shard, entry), failure -> failure);
         return switch (found) {
             case ShardLookup.Present(ShardHead head, _, int crc) -> new ShardVerification.Intact(shard, head.length(), crc);
             case ShardLookup.Absent _ -> new ShardVerification.Absent(shard);
@@ -172,7 +168,7 @@ final class ShardReader {
                     return otherwise.apply(new ShardLookup.Unavailable(shard, health.state(), "its disk's directory is gone"));
                 }
                 if (table.find(shard).equals(entry)) {
-                    return otherwise.apply(corrupt(shard, entry.get().shardCrc(), 0, "its file is gone"));
+                    return otherwise.apply(errors.corrupt(shard, entry.get(), 0, "its file is gone"));
                 }
             }
             return otherwise.apply(new ShardLookup.Busy(shard));
@@ -190,11 +186,6 @@ final class ShardReader {
         }
     }
 
-    private ShardLookup.Corrupt corrupt(ShardId shard, int expected, int actual, String what) {
-        errors.corrupt(shard, expected, actual, what);
-        return new ShardLookup.Corrupt(shard, expected, actual, what);
-    }
-
     private Optional<ShardRead> readAt(ShardId shard, IndexEntry entry, long offset, int length, boolean background)
             throws DiskIoException {
         long shardLength = entry.dataLength();
@@ -203,7 +194,7 @@ final class ShardReader {
         }
         int wanted = wanted(entry, offset, length);
         return entry.kind() == IndexEntry.Kind.SHARD
-                ? readSmall(shard, entry, (int) offset, wanted)
+                ? readSmall(shard, entry, (int) offset, wanted, background)
                 : readLarge(shard, entry, offset, wanted, background);
     }
 
@@ -213,10 +204,12 @@ final class ShardReader {
         return (int) Math.min(end - offset, DiskStore.MAX_READ_BYTES);
     }
 
-    private Optional<ShardRead> readSmall(ShardId shard, IndexEntry entry, int offset, int wanted) throws DiskIoException {
+    private Optional<ShardRead> readSmall(ShardId shard, IndexEntry entry, int offset, int wanted, boolean background)
+            throws DiskIoException {
         int dataAt = SegmentReader.headLength(entry) + offset;
-        return read(shard, entry, memory.take(dataAt + wanted), buffer -> segments.read(shard, entry, buffer.limit(dataAt + wanted)),
-                (head, buffer) -> Optional.of(counted(checked(shard, entry, head.granuleCrcs(), offset, buffer, dataAt, wanted))));
+        return read(shard, entry, memory.take(dataAt + wanted),
+                buffer -> inTurn(background, wanted, () -> segments.read(shard, entry, buffer.limit(dataAt + wanted))),
+                (head, buffer) -> Optional.of(counted(entry, checked(shard, entry, head.granuleCrcs(), offset, buffer, dataAt, wanted))));
     }
 
     private Optional<ShardRead> readLarge(ShardId shard, IndexEntry entry, long offset, int wanted, boolean background)
@@ -236,7 +229,7 @@ final class ShardReader {
         try {
             read = switch (first.into(taken.get().buffer())) {
                 case SegmentReader.Result.Good(SegmentReader.Head head) -> then.behind(head, taken.get());
-                case SegmentReader.Result.Bad(String what) -> Optional.of(corruptRead(shard, entry.shardCrc(), 0, what));
+                case SegmentReader.Result.Bad(String what) -> Optional.of(corruptRead(shard, entry, what));
                 case SegmentReader.Result.Gone _ -> Optional.empty();
             };
             return read;
@@ -255,20 +248,24 @@ final class ShardReader {
             if (!once && offset + wanted < entry.dataLength() && cached.wants(shard)) {
                 io.openCached(path).ifPresent(again -> cached.keep(shard, entry, crcs, again));
             }
-            int count = file.read(buffer.buffer().clear().limit(wanted), offset);
+            int count = inTurn(background, wanted, () -> file.read(buffer.buffer().clear().limit(wanted), offset));
             if (count < wanted) {
                 return Optional
-                        .of(corruptRead(shard, entry.shardCrc(), 0, "its file ends at " + (offset + count) + " of " + entry.dataLength()));
+                        .of(corruptRead(shard, entry, "its file ends at " + (offset + count) + " of " + entry.dataLength()));
             }
             return Optional.of(background
                     ? new ShardRead.Unchecked(shard, offset, granules(crcs, offset, wanted), buffer.payload(0, wanted))
-                    : counted(checked(shard, entry, crcs, offset, buffer, 0, wanted)));
+                    : counted(entry, checked(shard, entry, crcs, offset, buffer, 0, wanted)));
         } catch (DiskIoException e) {
             if (e.kind() == DiskIoException.Kind.NOT_FOUND) {
                 return Optional.empty();
             }
             throw e;
         }
+    }
+
+    private <T> T inTurn(boolean background, int bytes, RightOfWay.Read<T, DiskIoException> read) throws DiskIoException {
+        return background ? way.forRepair(bytes, read) : read.get();
     }
 
     private ShardRead checked(ShardId shard, IndexEntry entry, CrcList all, long offset, ReadMemory.Taken buffer, int dataAt, int wanted) {
@@ -293,13 +290,13 @@ final class ShardReader {
         return CrcList.of(crcs);
     }
 
-    private ShardRead corruptRead(ShardId shard, int expected, int actual, String what) {
-        return counted(new ShardRead.Corrupt(shard, expected, actual, what));
+    private ShardRead corruptRead(ShardId shard, IndexEntry entry, String what) {
+        return counted(entry, new ShardRead.Corrupt(shard, entry.shardCrc(), 0, what));
     }
 
-    private ShardRead counted(ShardRead read) {
+    private ShardRead counted(IndexEntry entry, ShardRead read) {
         if (read instanceof ShardRead.Corrupt(var shard, int expected, int actual, String what)) {
-            errors.corrupt(shard, expected, actual, what);
+            errors.countOnce(shard, entry, expected, actual, what);
         }
         return read;
     }
@@ -319,82 +316,5 @@ final class ShardReader {
             }
         }
         return result;
-    }
-
-    private Optional<ShardLookup> verifyAt(ShardId shard, IndexEntry entry) throws DiskIoException {
-        Optional<ByteBuffer> buffer = checks.takeNow();
-        if (buffer.isEmpty()) {
-            return Optional.of(new ShardLookup.Busy(shard));
-        }
-        try {
-            return verifyAt(shard, entry, buffer.get());
-        } catch (DiskIoException e) {
-            health.readFailed(e);
-            if (e.kind() != DiskIoException.Kind.FAILED || !present.getAsBoolean() || health.condition().failed()) {
-                throw e;
-            }
-            // The disk works, and these bytes are lost: as with other damage, a repair may set them aside and write them again here.
-            return Optional.of(corrupt(shard, entry.shardCrc(), 0, "cannot be read: " + e.getMessage()));
-        } finally {
-            checks.give(buffer.get());
-        }
-    }
-
-    private Optional<ShardLookup> verifyAt(ShardId shard, IndexEntry entry, ByteBuffer buffer) throws DiskIoException {
-        SegmentReader.Head head;
-        // Straight from the disk, never from the cache of heads: this is what is to be proven.
-        switch (segments.read(shard, entry, buffer.limit(SegmentReader.headLength(entry)))) {
-            case SegmentReader.Result.Good(SegmentReader.Head good) -> head = good;
-            case SegmentReader.Result.Bad(String what) -> {
-                return Optional.of(corrupt(shard, entry.shardCrc(), 0, what));
-            }
-            case SegmentReader.Result.Gone _ -> {
-                return Optional.empty();
-            }
-        }
-        CRC32C whole = new CRC32C();
-        String bad = "";
-        for (long at = 0; at < entry.dataLength(); at += CHECK_BYTES) {
-            int wanted = (int) Math.min(CHECK_BYTES, entry.dataLength() - at);
-            Optional<Integer> count = readData(shard, entry, at, buffer.clear().limit(wanted));
-            if (count.isEmpty()) {
-                return Optional.empty();
-            }
-            buffer.flip();
-            whole.update(buffer.duplicate());
-            if (count.get() < wanted) {
-                bad = "ends at " + (at + count.get()) + " of " + entry.dataLength();
-                break;
-            }
-            int[] crcs = Crc.granules(shard, at, buffer);
-            int first = (int) (at / Crc.GRANULE_BYTES);
-            for (int i = 0; i < crcs.length && bad.isEmpty(); i++) {
-                if (crcs[i] != head.granuleCrcs().get(first + i)) {
-                    bad = String.format("granule %d has CRC %08x and should have %08x", first + i, crcs[i],
-                            head.granuleCrcs().get(first + i));
-                }
-            }
-        }
-        int actual = (int) whole.getValue();
-        if (!bad.isEmpty() || actual != entry.shardCrc()) {
-            return Optional.of(corrupt(shard, entry.shardCrc(), actual, bad.isEmpty() ? "the whole shard's CRC" : bad));
-        }
-        return Optional.of(new ShardLookup.Present(new ShardHead(shard, head.header().scheme(), entry.dataLength(), head.manifest()),
-                head.granuleCrcs(), actual));
-    }
-
-    /** Bytes of the shard's data as they are; how many there were, or empty if the place is gone. */
-    Optional<Integer> readData(ShardId shard, IndexEntry entry, long offset, ByteBuffer target) throws DiskIoException {
-        if (entry.kind() == IndexEntry.Kind.SHARD) {
-            return segments.readRaw(entry, SegmentReader.headLength(entry) + offset, target);
-        }
-        try (DiskFile file = io.open(layout.largeFile(shard, entry.fileNumber()), DiskIo.Mode.READ_ONCE)) {
-            return Optional.of(file.read(target, offset));
-        } catch (DiskIoException e) {
-            if (e.kind() == DiskIoException.Kind.NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 }

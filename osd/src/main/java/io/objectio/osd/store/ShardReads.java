@@ -26,7 +26,7 @@ final class ShardReads {
         this.gate = gate;
         this.reader = reader;
         this.inventory = inventory;
-        this.smallReader = new SmallShardsReader(parts.log().table(), parts.log().reader(), parts.memory());
+        this.smallReader = new SmallShardsReader(parts.log().table(), parts.log().reader(), parts.memory(), parts.way());
     }
 
     long served() { return served.get(); }
@@ -42,7 +42,7 @@ final class ShardReads {
         Optional<ShardRead> refused = refused(shard, offset, length);
         return refused.isPresent()
                 ? CompletableFuture.completedFuture(refused.get())
-                : read(shard, parts.backgroundReads(), () -> parts.way().forRepair(length, () -> reader.read(shard, offset, length, true)));
+                : read(shard, parts.backgroundReads(), () -> reader.read(shard, offset, length, true));
     }
 
     private Optional<ShardRead> refused(ShardId shard, long offset, int length) {
@@ -66,9 +66,7 @@ final class ShardReads {
             return CompletableFuture.completedFuture(ShardsRead.nothing(shards.size()));
         }
         served.addAndGet(shards.size());
-        return parts.backgroundReads()
-                .submit(() -> parts.way().forRepair(DiskStore.MAX_READ_BYTES, () -> smallReader.read(shards)),
-                        _ -> ShardsRead.nothing(shards.size()))
+        return parts.backgroundReads().submit(() -> smallReader.read(shards), _ -> ShardsRead.nothing(shards.size()))
                 .orElseGet(() -> CompletableFuture.completedFuture(ShardsRead.nothing(shards.size())));
     }
 

@@ -44,14 +44,19 @@ final class SmallShardsReader {
         }
     }
 
+    /** Records that were read at once, and where they lie in the buffer; no blocks if that failed. */
+    private record Run(List<Wanted> neighbours, int at, int end, Optional<SegmentReader.Blocks> blocks) {}
+
     private final ShardTable table;
     private final SegmentReader segments;
     private final ReadMemory memory;
+    private final RightOfWay way;
 
-    SmallShardsReader(ShardTable table, SegmentReader segments, ReadMemory memory) {
+    SmallShardsReader(ShardTable table, SegmentReader segments, ReadMemory memory, RightOfWay way) {
         this.table = table;
         this.segments = segments;
         this.memory = memory;
+        this.way = way;
     }
 
     ShardsRead read(List<ShardId> shards) {
@@ -59,7 +64,7 @@ final class SmallShardsReader {
             List<Wanted> wanted = chosen(shards);
             int bytes = wanted.stream().mapToInt(Wanted::blockBytes).sum();
             Optional<ReadMemory.Taken> taken = wanted.isEmpty() ? Optional.empty() : memory.takeCold(bytes);
-            return taken.isEmpty() ? ShardsRead.nothing(shards.size()) : read(shards.size(), wanted, taken.get());
+            return taken.isEmpty() ? ShardsRead.nothing(shards.size()) : read(shards.size(), wanted, bytes, taken.get());
         } catch (IndexException e) {
             log.debug("shards are left to be read alone", e);
             return ShardsRead.nothing(shards.size());
@@ -85,20 +90,13 @@ final class SmallShardsReader {
         return wanted;
     }
 
-    private ShardsRead read(int asked, List<Wanted> wanted, ReadMemory.Taken taken) {
-        List<Optional<ShardsRead.Part>> parts = new ArrayList<>(Collections.nCopies(asked, Optional.empty()));
+    private ShardsRead read(int asked, List<Wanted> wanted, int bytes, ReadMemory.Taken taken) {
         boolean handedOver = false;
         try {
-            int at = 0;
-            int first = 0;
-            for (int end = 1; end <= wanted.size(); end++) {
-                if (end == wanted.size() || !wanted.get(end).follows(wanted.get(end - 1))) {
-                    at += readRun(wanted.subList(first, end), taken.buffer(), at, parts);
-                    first = end;
-                }
-            }
+            List<Run> runs = way.forRepair(bytes, () -> readRuns(wanted, taken.buffer()));
+            List<Optional<ShardsRead.Part>> parts = parts(asked, runs);
             handedOver = true;
-            return new ShardsRead(parts, taken.payload(0, at));
+            return new ShardsRead(parts, taken.payload(0, runs.getLast().end()));
         } finally {
             if (!handedOver) {
                 taken.giveBack();
@@ -106,21 +104,42 @@ final class SmallShardsReader {
         }
     }
 
-    /** Reads neighbours into the buffer from at on and sets the parts of those whose heads are right; how many bytes of it that took. */
-    private int readRun(List<Wanted> run, ByteBuffer buffer, int at, List<Optional<ShardsRead.Part>> parts) {
-        long from = run.getFirst().from();
-        int bytes = (int) (run.getLast().from() - from) + run.getLast().blockBytes();
+    private List<Run> readRuns(List<Wanted> wanted, ByteBuffer buffer) {
+        List<Run> runs = new ArrayList<>();
+        int first = 0;
+        for (int end = 1; end <= wanted.size(); end++) {
+            if (end == wanted.size() || !wanted.get(end).follows(wanted.get(end - 1))) {
+                runs.add(readRun(wanted.subList(first, end), buffer, runs.isEmpty() ? 0 : runs.getLast().end()));
+                first = end;
+            }
+        }
+        return runs;
+    }
+
+    private Run readRun(List<Wanted> neighbours, ByteBuffer buffer, int at) {
+        Wanted first = neighbours.getFirst();
+        int bytes = (int) (neighbours.getLast().from() - first.from()) + neighbours.getLast().blockBytes();
+        Optional<SegmentReader.Blocks> blocks = Optional.empty();
         try {
-            Optional<SegmentReader.Blocks> blocks = segments.readOnce(run.getFirst().entry().segment(), from, buffer.slice(at, bytes));
-            if (blocks.isPresent()) {
-                for (Wanted one : run) {
-                    parts.set(one.number(), part(one, blocks.get(), at + (int) (one.entry().offset() - from)));
+            blocks = segments.readOnce(first.entry().segment(), first.from(), buffer.slice(at, bytes));
+        } catch (DiskIoException e) {
+            log.debug("shards are left to be read alone first={} count={}", first.shard(), neighbours.size(), e);
+        }
+        return new Run(neighbours, at, at + bytes, blocks);
+    }
+
+    /** Of those whose heads are right. */
+    private static List<Optional<ShardsRead.Part>> parts(int asked, List<Run> runs) {
+        List<Optional<ShardsRead.Part>> parts = new ArrayList<>(Collections.nCopies(asked, Optional.empty()));
+        for (Run run : runs) {
+            if (run.blocks().isPresent()) {
+                long from = run.neighbours().getFirst().from();
+                for (Wanted one : run.neighbours()) {
+                    parts.set(one.number(), part(one, run.blocks().get(), run.at() + (int) (one.entry().offset() - from)));
                 }
             }
-        } catch (DiskIoException e) {
-            log.debug("shards are left to be read alone first={} count={}", run.getFirst().shard(), run.size(), e);
         }
-        return bytes;
+        return parts;
     }
 
     private static Optional<ShardsRead.Part> part(Wanted one, SegmentReader.Blocks blocks, int recordAt) {

@@ -278,6 +278,24 @@ class DiskStoreTest {
         assertThat(again.stats().shardCount()).isEqualTo(2);
     }
 
+    @Test
+    @DisplayName("S12: a damaged shard is one error, whoever reads it, and another one when it rots again")
+    void damagedShardIsCountedOnce() throws Exception {
+        DiskStore store = open();
+        ShardId shard = Shards.id(1);
+        ByteBuffer bytes = Shards.bytes(1, 2 << 20);
+        for (int errors = 1; errors <= 2; errors++) {
+            assertThat(writeInCells(store, shard, bytes, 256 << 10)).isInstanceOf(WriteResult.Stored.class);
+            flipByteOf(Trees.files(root.resolve("large")).getFirst(), bytes.slice(0, 64));
+
+            assertThat(store.read(shard, 0, 1000).join()).isInstanceOf(ShardRead.Corrupt.class);
+            assertThat(store.verify(shard).join()).isInstanceOf(ShardVerification.Corrupt.class);
+            assertThat(store.quarantine(shard).join()).isInstanceOf(QuarantineResult.Quarantined.class);
+
+            assertThat(store.stats().errorCount()).isEqualTo(errors);
+        }
+    }
+
     private static void flipByteOf(Path file, ByteBuffer pattern) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer all = ByteBuffer.allocate((int) channel.size());

@@ -8,9 +8,7 @@ import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.segment.LogConfig;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -125,36 +123,6 @@ class HungDiskTest extends FaultyStoreFixture {
         again.close();
         disk.assertNothingOpen();
     }
-
-    @Test
-    @DisplayName("R23: beside clients three reads of repair are at the disk, and a fourth when those have been there for long")
-    void repairTakesTurnsBesideClients() throws Exception {
-        DiskStore store = open();
-        assertThat(get(putLarge(store, 1))).isInstanceOf(WriteResult.Stored.class);
-        assertThat(get(put(store, 2))).isInstanceOf(WriteResult.Stored.class);
-        ((ShardRead.Intact) get(store.read(Shards.id(2), 0, 3000))).bytes().release();
-        disk.hangOnlyReads();
-        List<CompletableFuture<ShardRead>> large = Stream.generate(() -> store.readInBackground(Shards.id(1), 0, DiskStore.MAX_READ_BYTES))
-                .limit(3).toList();
-        await().until(() -> backgroundReadHangs(0) && backgroundReadHangs(1) && backgroundReadHangs(2));
-
-        CompletableFuture<ShardsRead> small = store.readSmall(List.of(Shards.id(2)));
-        await().until(() -> Thread.getAllStackTraces().keySet().stream()
-                .anyMatch(thread -> thread.getName().equals(backgroundReader(3)) && thread.getState() == Thread.State.TIMED_WAITING));
-        assertThat(backgroundReadHangs(3)).isFalse();
-        nanos.addAndGet(Duration.ofMillis(100).toNanos());
-        await().until(() -> backgroundReadHangs(3));
-
-        disk.resume();
-        get(small).bytes().release();
-        large.forEach(read -> ((ShardRead.Found) read.join()).bytes().release());
-        store.close();
-        assertThat(memory.inUse()).isZero();
-    }
-
-    private String backgroundReader(int number) { return "back-" + root.getFileName() + "-" + number; }
-
-    private boolean backgroundReadHangs(int number) { return disk.hangs(backgroundReader(number)); }
 
     /** Only for calls that stand still by now: one that reaches the disk later has a later deadline. */
     private void passTheDeadline(DiskStore store) {

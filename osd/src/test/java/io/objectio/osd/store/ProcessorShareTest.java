@@ -18,7 +18,7 @@ class ProcessorShareTest {
         for (int i = 0; i < millis; i++) {
             now.addAndGet(MILLI);
             used.addAndGet((long) (busyProcessors * MILLI));
-            times += share.exceeded() ? 1 : 0;
+            times += share.restNanos() > 0 ? 1 : 0;
         }
         return times;
     }
@@ -32,9 +32,18 @@ class ProcessorShareTest {
     @Test
     void idleHourBuysLessThanHalfOfAQuotasPeriod() {
         now.addAndGet(3_600_000 * MILLI);
-        assertThat(share.exceeded()).isFalse();
+        assertThat(share.restNanos()).isZero();
 
         assertThat(exceededIn(100, 4)).isBetween(65, 75);
+    }
+
+    @Test
+    void saysHowLongTheProcessHasToRest() {
+        assertThat(exceededIn(12, 4)).isPositive();
+        int rest = (int) (share.restNanos() / MILLI);
+        assertThat(rest).isPositive();
+
+        assertThat(exceededIn(100, 0)).isBetween(rest, rest + 3);
     }
 
     @Test

@@ -24,9 +24,11 @@ class RightOfWayTest {
     private final AtomicLong now = new AtomicLong();
     private final AtomicInteger begun = new AtomicInteger();
     private final List<CompletableFuture<Void>> held = new ArrayList<>();
-    private volatile boolean processorsShort;
+    private final AtomicInteger pauses = new AtomicInteger();
+    private volatile long processorsFreeAt;
     private volatile Runnable afterPause = () -> {};
-    private final RightOfWay way = new RightOfWay(now::get, () -> processorsShort, nanos -> {
+    private final RightOfWay way = new RightOfWay(now::get, () -> Math.max(0, processorsFreeAt - now.get()), nanos -> {
+        pauses.incrementAndGet();
         now.addAndGet(nanos);
         afterPause.run();
     });
@@ -58,7 +60,7 @@ class RightOfWayTest {
 
     @Test
     void withoutClientsRepairHasTheWholeMachine() {
-        processorsShort = true;
+        processorsFreeAt = Long.MAX_VALUE;
         beginReads(8, MIB);
 
         assertThat(begun).hasValue(8);
@@ -67,7 +69,7 @@ class RightOfWayTest {
 
     @Test
     void clientsAreForgottenAfterTwoSeconds() {
-        processorsShort = true;
+        processorsFreeAt = Long.MAX_VALUE;
         clientHasRead();
         now.addAndGet(1900 * MILLI);
         assertThat(millisWaited(MIB)).isPositive();
@@ -90,12 +92,20 @@ class RightOfWayTest {
     }
 
     @Test
-    void repairWaitsUntilProcessorsAreFree() {
+    void repairWaitsForProcessorsInOnePause() {
         clientHasRead();
-        processorsShort = true;
-        afterPause = () -> processorsShort = now.get() < 4 * MILLI;
+        processorsFreeAt = 4 * MILLI;
 
         assertThat(millisWaited(MIB)).isEqualTo(4);
+        assertThat(pauses).hasValue(1);
+    }
+
+    @Test
+    void processorsThatStayShortCostTenMillisecondsAMiB() {
+        clientHasRead();
+        processorsFreeAt = Long.MAX_VALUE;
+
+        assertThat(millisWaited(MIB)).isBetween(9.0, 11.0);
     }
 
     @Test
@@ -116,23 +126,23 @@ class RightOfWayTest {
     }
 
     @Test
-    void besideClientsThreeMiBAreUnderWayAtMost() {
+    void besideClientsFourMiBAreUnderWayAtMost() {
         clientHasRead();
-        beginReads(8, MIB / 2);
-        assertThat(begun).hasValue(6);
+        beginReads(10, MIB / 2);
+        assertThat(begun).hasValue(8);
 
         held.getFirst().complete(null);
-        await().until(() -> begun.get() == 7);
+        await().until(() -> begun.get() == 9);
     }
 
     @Test
     void readsThatHangDoNotStopTheOtherDisksOfTheDevice() {
         clientHasRead();
-        beginReads(4, MIB);
-        assertThat(begun).hasValue(3);
+        beginReads(5, MIB);
+        assertThat(begun).hasValue(4);
 
         now.addAndGet(100 * MILLI);
-        await().until(() -> begun.get() == 4);
+        await().until(() -> begun.get() == 5);
     }
 
     @Test
@@ -142,9 +152,9 @@ class RightOfWayTest {
             now.addAndGet(100 * MILLI);
             return way.forRepair(MIB, now::get);
         });
-        beginReads(4, MIB);
+        beginReads(5, MIB);
 
-        assertThat(begun).hasValue(3);
+        assertThat(begun).hasValue(4);
     }
 
     @Test
@@ -153,8 +163,8 @@ class RightOfWayTest {
         assertThatThrownBy(() -> way.forRepair(MIB, () -> {
             throw new IllegalStateException("broken");
         })).hasMessage("broken");
-        beginReads(3, MIB);
+        beginReads(4, MIB);
 
-        assertThat(begun).hasValue(3);
+        assertThat(begun).hasValue(4);
     }
 }
