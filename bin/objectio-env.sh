@@ -86,8 +86,10 @@ for package in loop digest; do
     STORE_FLAGS="$STORE_FLAGS -XX:CompileCommand=CompileThresholdScaling,io.objectio.codec.$package.*::*,0.1"
 done
 # Each vector loop is compiled once, by itself. Compiled only into a caller, it ran in the interpreter when that one met something new: 55 ms for the first
-# read of 64 KiB after a disk was lost, and 300 ms of compiling.
-STORE_FLAGS="$STORE_FLAGS -XX:CompileCommand=dontinline,io.objectio.codec.loop.VectorKernel*::*To*"
+# read of 64 KiB after a disk was lost. So are the checks in front of them, which took 185 ms to be compiled anew as one piece just then.
+for methods in 'loop.VectorKernel*::*To*' 'CheckedCodec*::*'; do
+    STORE_FLAGS="$STORE_FLAGS -XX:CompileCommand=dontinline,io.objectio.codec.$methods"
+done
 STORE_FLAGS="$STORE_FLAGS ${OBJECTIO_JVM_OPTS:--Xmx512m}"
 
 # What makes starts shorter by a third: classes stay parsed (JDK's CDS archive, made at the first stop) and native libraries unpacked. The JDK passes
