@@ -37,6 +37,8 @@ import java.util.stream.Collectors;
 final class SmallBlobs {
     /** A granule: small enough that calls cost more than bytes. */
     private static final int MAX_SHARD_BYTES = Crc.GRANULE_BYTES;
+    /** About 2 MiB, as a large shard's file: clients' reads wait behind a sync, and with 4 MiB these were their slowest. */
+    private static final int PORTIONS_OF_A_SYNC = 2;
 
     /** here: owns its bytes until it is given to the disk. */
     private record Made(SmallBlob blob, ShardPut here) {}
@@ -72,15 +74,16 @@ final class SmallBlobs {
             chooseSources(blobs, missing);
             List<Made> made = new ArrayList<>();
             List<CompletableFuture<WriteResult>> written = new ArrayList<>();
-            for (List<SmallBlob> some : SmallReads.portions(blobs)) {
-                try {
-                    if (!readAndMake(some, further, made)) {
-                        break;
+            try {
+                List<List<SmallBlob>> portions = SmallReads.portions(blobs);
+                for (int i = 0; i < portions.size() && readAndMake(portions.get(i), further, made); i++) {
+                    if ((i + 1) % PORTIONS_OF_A_SYNC == 0) {
+                        putTheRest(made, written);
                     }
-                } finally {
-                    // They are proven, whatever became of the others. A portion at a time, as clients' reads wait for a sync of several MiB.
-                    made.subList(written.size(), made.size()).forEach(one -> written.add(store.put(one.here())));
                 }
+            } finally {
+                // They are proven, whatever became of the others.
+                putTheRest(made, written);
             }
             memory.onlyWrites(madeBytes(blobs));
             Set<ShardId> durable = further.durable();
@@ -91,6 +94,10 @@ final class SmallBlobs {
                 }
             }
         }
+    }
+
+    private void putTheRest(List<Made> made, List<CompletableFuture<WriteResult>> written) {
+        made.subList(written.size(), made.size()).forEach(one -> written.add(store.put(one.here())));
     }
 
     /** False if a source gave no answer: one that hangs would cost its deadline again for each portion. */
