@@ -58,6 +58,10 @@ public record VerifyFullView(long blobs, long shards, long corrupt, long missing
         Tone tone = exitCode() == ExitCode.OK ? Tone.GOOD : exitCode() == ExitCode.DATA_AT_RISK ? Tone.BAD : Tone.WARN;
         values.put("Result", colour ? tone.paint(result()) : result());
         values.forEach((label, value) -> lines.add(String.format("%-13s%s", label + ":", value)));
+        if (corrupt + missing > 0) {
+            lines.add("");
+            lines.add("This mends nothing. For each disk that is named above: objectio-cli repair start --osd OSD --disk DISK");
+        }
         return lines;
     }
 
