@@ -133,8 +133,12 @@ final class RepairFixture implements AutoCloseable {
 
     /** The repair manager reports and asks for four tasks. */
     MetaResponse.RepairLeased lease(String worker, List<Long> held, List<RepairReport.Ended> ended) throws Exception {
+        return (MetaResponse.RepairLeased) ask(leaseRequest(worker, held, ended));
+    }
+
+    static MetaRequest.LeaseRepair leaseRequest(String worker, List<Long> held, List<RepairReport.Ended> ended) {
         RepairReport.Figures figures = new RepairReport.Figures(1, 0, 0, 0, 0, 0, 0, List.of(), "", RepairReport.Brakes.NONE);
-        return (MetaResponse.RepairLeased) ask(new MetaRequest.LeaseRepair(new NodeId(worker), figures, held, ended, 4));
+        return new MetaRequest.LeaseRepair(new NodeId(worker), figures, held, ended, 4);
     }
 
     RepairTask awaitTask(String worker) throws Exception {

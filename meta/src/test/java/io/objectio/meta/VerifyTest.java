@@ -21,6 +21,8 @@ import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.ObjectHead;
+import io.objectio.protocol.meta.RepairTask;
+import io.objectio.protocol.meta.RepairTask.CheckedBlob;
 import io.objectio.protocol.meta.WrittenBlob;
 import io.objectio.protocol.meta.WrittenBody;
 import io.objectio.protocol.rpc.memory.MemoryNetwork;
@@ -101,12 +103,13 @@ class VerifyTest {
         AdminResponse.ObjectVerified bad = (AdminResponse.ObjectVerified) fixture.ask(meta, new AdminRequest.VerifyObject("photos", "key"));
         assertThat(bad.shards()).extracting(AdminResponse.VerifiedShard::health).containsExactly(ShardHealth.OK, ShardHealth.CORRUPT,
                 ShardHealth.OK, ShardHealth.OK, ShardHealth.MISSING, ShardHealth.OK);
+        assertThat(givenToRepair()).as("object repair is to say what it mends").isEmpty();
         assertThat(fixture.ask(meta, new AdminRequest.VerifyObject("photos", "none"))).isInstanceOf(MetaResponse.Failed.class);
         assertThat(fixture.ask(meta, new AdminRequest.VerifyObject("none", "key"))).isInstanceOf(MetaResponse.Failed.class);
     }
 
     @Test
-    @DisplayName("A planted missing, a corrupt and an extra shard are each found by verify --full")
+    @DisplayName("A planted missing, a corrupt and an extra shard are each found by verify --full, and repair is told of the first two")
     void verifiesEverythingInPagesAndNamesStrangersOfEndedSessionsOnly() throws Exception {
         PgRow pg = fixture.awaitGroups(meta).pgs().getFirst();
         BucketId bucket = fixture.createBucket(meta, session, 1, "photos");
@@ -128,6 +131,7 @@ class VerifyTest {
         assertThat(problems).hasSize(3).anyMatch(problem -> problem.contains(ofEndedSession.toString()))
                 .anyMatch(problem -> problem.contains(keys.get(0).shard() + " on") && problem.contains("MISSING"))
                 .anyMatch(problem -> problem.contains(keys.get(1).shard() + " on") && problem.contains("CORRUPT"));
+        assertThat(givenToRepair()).containsExactly(new CheckedBlob(pg.id(), keys.get(0).shard().blob(), List.of(0, 1)));
     }
 
     @Test
@@ -149,6 +153,12 @@ class VerifyTest {
             pages.add((AdminResponse.VerifiedPage) fixture.ask(meta, new AdminRequest.VerifyFull(cursor)));
         } while (!pages.getLast().done());
         return pages;
+    }
+
+    private List<CheckedBlob> givenToRepair() throws Exception {
+        MetaResponse.RepairLeased leased = (MetaResponse.RepairLeased) fixture.ask(meta,
+                RepairFixture.leaseRequest("repair1", List.of(), List.of()));
+        return leased.tasks().stream().flatMap(task -> ((RepairTask.Check) task).blobs().stream()).toList();
     }
 
     private static long sum(List<AdminResponse.VerifiedPage> pages, ToLongFunction<AdminResponse.VerifiedPage> figure) {

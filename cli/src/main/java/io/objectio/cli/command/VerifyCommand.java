@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "verify", description = "Checks every shard of every object, and every disk's inventory against the metadata; exit code 8 for problems, 9 for lost data.", footer = {
+@Command(name = "verify", description = "Checks every shard of every object, and every disk's inventory against the metadata; damaged shards are given to repair. Exit code 8 for problems, 9 for lost data.", footer = {
         "", "Examples:", "  objectio-cli verify --full", "  objectio-cli verify --full -o json > report.json"})
 final class VerifyCommand implements Callable<Integer> {
     /** A page is up to 128 MiB of blobs, read from disks that serve clients too. */

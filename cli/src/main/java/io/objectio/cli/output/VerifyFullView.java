@@ -60,7 +60,7 @@ public record VerifyFullView(long blobs, long shards, long corrupt, long missing
         values.forEach((label, value) -> lines.add(String.format("%-13s%s", label + ":", value)));
         if (corrupt + missing > 0) {
             lines.add("");
-            lines.add("This mends nothing. For each disk that is named above: objectio-cli repair start --osd OSD --disk DISK");
+            lines.add("Repair knows of the corrupt and missing shards. Follow it with: objectio-cli repair status");
         }
         return lines;
     }

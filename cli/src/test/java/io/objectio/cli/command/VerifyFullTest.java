@@ -84,7 +84,7 @@ class VerifyFullTest {
         assertThat(console.ask("verify", "--full")).isEqualTo(8);
         assertThat(console.out).startsWith("shard 3 of blob x is corrupt\n\nFULL VERIFICATION\n")
                 .contains("Result:      PROBLEMS FOUND, everything is readable\n")
-                .endsWith("objectio-cli repair start --osd OSD --disk DISK\n");
+                .endsWith("Follow it with: objectio-cli repair status\n");
 
         console.store.answer(new AdminRequest.VerifyFull(""), page("", true, 20, 3, 1));
         assertThat(console.ask("verify", "--full", "-o", "json")).isEqualTo(9);

@@ -1,5 +1,7 @@
 package io.objectio.it.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.objectio.cli.CliMain;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,6 +18,16 @@ public final class OperatorCli {
 
     /** What it printed and how it ended. */
     public record Result(int exitCode, String out, String err) {}
+
+    /**
+     * Whether {@code verify --full} finds nothing, for who waits for that. Fails at a damaged or absent shard that the store did not know of: verify gives
+     * those to repair, so waiting would end well whatever the store had overlooked.
+     */
+    public static boolean verifies(Path data) {
+        Result verify = run(data, "verify", "--full");
+        assertThat(verify.out()).doesNotContainPattern(": (CORRUPT|MISSING\n)");
+        return verify.exitCode() == 0;
+    }
 
     public static Result run(StandaloneProcess store, String... arguments) { return run(store.data(), arguments); }
 

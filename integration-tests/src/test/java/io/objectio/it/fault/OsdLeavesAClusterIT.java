@@ -48,7 +48,7 @@ class OsdLeavesAClusterIT {
                         .until(() -> ok(cluster, "repair", "status").out().contains("1 missing: 0 · 2 missing: 0"));
             }), cluster::text);
             load.verify(client, "without osd5", cluster::text);
-            await().atMost(Duration.ofMinutes(1)).until(() -> OperatorCli.run(cluster.data(), "verify", "--full").exitCode() == 0);
+            await().atMost(Duration.ofMinutes(1)).until(() -> OperatorCli.verifies(cluster.data()));
         }
     }
 
@@ -67,7 +67,7 @@ class OsdLeavesAClusterIT {
             cluster.kill("osd5");
             assertThat(ok(cluster, "osd", "list").out()).contains("osd4").doesNotContain("osd5");
             load.verify(client, "without osd5", cluster::text);
-            await().atMost(Duration.ofMinutes(1)).until(() -> OperatorCli.run(cluster.data(), "verify", "--full").exitCode() == 0);
+            await().atMost(Duration.ofMinutes(1)).until(() -> OperatorCli.verifies(cluster.data()));
         }
     }
 }

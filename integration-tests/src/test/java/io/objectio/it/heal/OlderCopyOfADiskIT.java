@@ -53,8 +53,7 @@ class OlderCopyOfADiskIT {
             // a map that was on its way meanwhile still has it FAILED, and has it compared once more
             assertThat(compared.subList(1, compared.size())).allMatch(line -> line.endsWith("lost=0"));
             assertThat(store.text()).contains("its inventory is being compared");
-            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500))
-                    .until(() -> OperatorCli.run(store, "verify", "--full").exitCode() == 0);
+            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(() -> OperatorCli.verifies(data));
             await().atMost(PATIENCE).until(() -> OperatorCli.run(store, "osd", "disk-status", "osd2").out().lines()
                     .anyMatch(line -> line.startsWith(disk + " ") && line.contains("HEALTHY")));
             Files.move(data.resolve("disk5"), data.resolve("disk5.gone"));

@@ -40,7 +40,7 @@ class PlantedDamageIT {
     Path folder;
 
     @Test
-    @DisplayName("S67, S81: verify --full names each of them and ends with 8; object repair mends two of them, and a second run finds nothing")
+    @DisplayName("S67, S81: verify --full names each of them and ends with 8; two are mended unasked; object repair mends further ones and says how")
     void theRecountFindsWhatWasPlanted() throws Exception {
         Path data = folder.resolve("data");
         ClusterId cluster;
@@ -67,6 +67,12 @@ class PlantedDamageIT {
             assertThat(verify.exitCode()).as(verify.out() + verify.err()).isEqualTo(8);
             assertThat(verify.out()).contains("\"corrupt\" : 1,").contains("\"missing\" : 1,").contains("\"unreferenced\" : 1,")
                     .contains("\"unrecoverable\" : 0,");
+            await().atMost(SOON).until(() -> OperatorCli.run(store, "object", "verify", "planted/large").exitCode() == 0);
+            RepairFigures.awaitWhole(store, SOON);
+
+            flipAByte(largeFiles(holders.get(2)).getFirst());
+            Files.delete(largeFiles(holders.get(3)).getFirst());
+            assertThat(OperatorCli.run(store, "object", "verify", "planted/large").out()).contains("(4 healthy shards available)");
             OperatorCli.Result repair = OperatorCli.run(store, "object", "repair", "planted/large");
             assertThat(repair.exitCode()).as(repair.out() + repair.err()).isZero();
             assertThat(repair.out().lines().filter(FOUR_SOURCES.asMatchPredicate())).as(repair.out()).hasSize(2);

@@ -26,6 +26,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 class ScrubFindsRotIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final String BUCKET = "rots";
+    private static final List<String> ROTTEN = List.of("small7", "large");
 
     @TempDir
     Path folder;
@@ -44,15 +45,15 @@ class ScrubFindsRotIT {
 
             flip(find(data, Deterministic.bytes("small7", 60_000)));
             flip(new Place(largeFile(data), 500_000));
-            assertThat(OperatorCli.run(store, "verify", "--full").exitCode()).as("two shards are bad").isNotZero();
+            assertThat(ROTTEN).noneMatch(key -> isWhole(store, key));
             String started = scrub(store, "start");
             assertThat(started).startsWith("SCRUB STATUS\n");
 
             awaitEnd(store);
             String ended = scrub(store, "status");
             assertThat(ended).contains("Damaged:    2 shards, given to repair").doesNotContain("never");
-            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1))
-                    .until(() -> OperatorCli.run(store, "verify", "--full").exitCode() == 0);
+            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> ROTTEN.stream().allMatch(key -> isWhole(store, key)));
+            assertThat(OperatorCli.verifies(data)).isTrue();
 
             scrub(store, "start");
             awaitEnd(store);
@@ -64,6 +65,11 @@ class ScrubFindsRotIT {
             }
             assertReads(client, "large", 6_000_000);
         }
+    }
+
+    /** Unlike verify --full, this tells repair nothing. */
+    private static boolean isWhole(StandaloneProcess store, String key) {
+        return OperatorCli.run(store, "object", "verify", BUCKET + "/" + key).out().contains("6 healthy shards");
     }
 
     private static void put(S3Client client, String key, int size) {

@@ -15,6 +15,7 @@ import io.objectio.common.id.ShardId;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.ShardHealth;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -39,7 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has OSDs read shards whole and compares what they find with the metadata: of one object, or of everything in pages.
+ * Has OSDs read shards whole and compares what they find with the metadata: of one object, or of everything in pages. What the pages find
+ * damaged or absent is given to repair. One object is only looked at, as {@code object repair} follows and says what it did.
  *
  * <p>Cursor of the pages: empty, then {@code b:PG:SESSION:COUNTER} behind the last blob checked, then {@code i:DISK:} and
  * {@code i:DISK:PG:SESSION:COUNTER:INDEX} through the inventories, and {@code r:} with a place among the rows. Blocking: for virtual threads.
@@ -56,11 +58,13 @@ final class Verifier {
 
     private final FreshReads reads;
     private final StateCache cache;
+    private final RepairDesk desk;
     private final Rpc rpc;
 
-    Verifier(FreshReads reads, StateCache cache, Rpc rpc) {
+    Verifier(FreshReads reads, StateCache cache, RepairDesk desk, Rpc rpc) {
         this.reads = reads;
         this.cache = cache;
+        this.desk = desk;
         this.rpc = rpc;
     }
 
@@ -160,6 +164,7 @@ final class Verifier {
             tally.count(shard, what, page.map());
             good.merge(shard.shard().blob(), what.health() == ShardHealth.OK ? 1 : 0, Integer::sum);
         }
+        desk.findings(tally.findings);
         long unrecoverable = page.blobs().stream()
                 .filter(blob -> good.getOrDefault(blob.blob(), 0) < page.map().pg(blob.pg()).map(pg -> pg.scheme().k()).orElse(0)).count();
         BlobRow last = page.blobs().getLast();
@@ -187,14 +192,22 @@ final class Verifier {
         private long missing;
         private long unreachable;
         private final List<String> problems = new ArrayList<>();
+        /** Without those that are on no disk: repair has them already. */
+        private final List<Finding> findings = new ArrayList<>();
 
         void count(Expected shard, Found what, ClusterMap map) {
             switch (what.health()) {
                 case OK -> {
                     return;
                 }
-                case CORRUPT -> corrupt++;
-                case MISSING -> missing++;
+                case CORRUPT -> {
+                    corrupt++;
+                    doubt(shard, Finding.Kind.CORRUPT);
+                }
+                case MISSING -> {
+                    missing++;
+                    doubt(shard, Finding.Kind.MISSING);
+                }
                 case UNREACHABLE -> unreachable++;
             }
             if (problems.size() < MAX_PROBLEMS) {
@@ -202,6 +215,10 @@ final class Verifier {
                 problems.add("shard " + shard.shard() + " on " + where + ": " + what.health() + (what.detail().isEmpty() ? "" : ", ")
                         + what.detail());
             }
+        }
+
+        private void doubt(Expected shard, Finding.Kind kind) {
+            shard.disk().ifPresent(disk -> findings.add(new Finding(shard.shard(), disk, kind)));
         }
     }
 

@@ -28,7 +28,7 @@ public sealed interface AdminRequest extends Message {
 
     /**
      * Checks a page of all blobs (every shard read and compared), then, after the last blob, compares each disk's inventory with the metadata.
-     * cursor: empty at first, then what the last answer said. Answer: VerifiedPage.
+     * Damaged and absent shards are given to repair. cursor: empty at first, then what the last answer said. Answer: VerifiedPage.
      */
     record VerifyFull(String cursor) implements AdminRequest {}
 
