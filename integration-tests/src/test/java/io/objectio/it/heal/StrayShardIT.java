@@ -48,7 +48,8 @@ class StrayShardIT {
                 List<ShardId> shards = disk.shards();
                 if (shards.isEmpty()) {
                     others.add(data.resolve("disk" + i));
-                } else if (taken.size() < 3) {
+                } else if (taken.size() < 3 && shards.getFirst().index() > 0) {
+                    // Shard 0 stays: only 0 to 2 carry the object's name, which the list is to show.
                     taken.add(disk.takeOut(shards.getFirst()));
                 }
             }
