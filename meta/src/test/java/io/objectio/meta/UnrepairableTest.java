@@ -110,6 +110,29 @@ class UnrepairableTest {
         }
     }
 
+    @Test
+    @DisplayName("S30: repair status does not say that there is nothing to repair while a damaged shard is looked at or cannot be mended")
+    void statusTellsOfDamagedShards() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            PgRow pg = store.group();
+            ShardId damaged = new ShardId(pg.id(), store.putObject(store.createBucket(1, "photos"), "damaged", 2), 1);
+            DiskId disk = pg.slots().get(1).current();
+            lease(store, List.of(), List.of());
+            assertThat(reason(store)).isEqualTo("nothing to repair");
+
+            store.ask(new MetaRequest.ReportFindings(List.of(new Finding(damaged, disk, Finding.Kind.CORRUPT))));
+            RepairTask.Check check = (RepairTask.Check) lease(store, List.of(), List.of()).getFirst();
+            assertThat(reason(store)).startsWith("looks at shards");
+
+            lease(store, List.of(), List.of(ended(check, damaged, disk, "too few sources")));
+            await().untilAsserted(() -> assertThat(reason(store)).startsWith("1 damaged shards cannot be made again"));
+        }
+    }
+
+    private static String reason(RepairFixture store) throws Exception {
+        return ((AdminResponse.RepairStatus) store.ask(new AdminRequest.GetRepairStatus())).reason();
+    }
+
     private static RepairReport.Ended ended(RepairTask.Check check, ShardId shard, DiskId disk, String problem) {
         return new RepairReport.Ended(check.lease(), true, "", List.of(new RepairReport.Shard(shard.pg(), shard.blob(), shard.index(),
                 problem.isEmpty() ? List.of(0, 2, 3, 4) : List.of(), Optional.of(disk), problem, !problem.isEmpty())));

@@ -77,7 +77,8 @@ final class RepairAdmin {
                 .filter(slot -> !slot.moving() && !map.readable(slot.current())).count();
         long queue = RepairDesk.queue(counts);
         return new AdminResponse.RepairStatus(settings.paused(), settings.bytesPerSecond(), queue, view.inFlight(), view.completed(),
-                view.etaSeconds(), reason(map, settings, view, queue, waiting), counts.missing(), counts.lost(), moving, (int) waiting,
+                view.etaSeconds(), reason(reader, map, settings, view, queue, waiting), counts.missing(), counts.lost(), moving,
+                (int) waiting,
                 misplaced(reader, map, counts),
                 view.findings(), view.workers(), view.speed().bytes(), view.speed().shards(), rates(map, view),
                 view.passes().stream().map(RepairAdmin::told).toList());
@@ -112,7 +113,8 @@ final class RepairAdmin {
         return rates;
     }
 
-    private static String reason(ClusterMap map, RepairSettings settings, RepairDesk.View view, long queue, long waiting) {
+    private static String reason(MetaReader reader, ClusterMap map, RepairSettings settings, RepairDesk.View view, long queue,
+            long waiting) {
         if (settings.paused()) {
             return "paused by an operator; `objectio-cli repair resume` goes on";
         }
@@ -120,7 +122,7 @@ final class RepairAdmin {
             return "no repair manager is in touch with the metadata leader";
         }
         if (view.candidates().isEmpty()) {
-            return queue == 0 && waiting == 0 ? "nothing to repair" : noDisk(map, waiting);
+            return queue == 0 && waiting == 0 ? nothingMissing(reader, map, view) : noDisk(map, waiting);
         }
         boolean allWait = view.candidates().stream().allMatch(candidate -> view.waiting().containsKey(candidate.work()));
         if (allWait) {
@@ -129,6 +131,15 @@ final class RepairAdmin {
         }
         String limit = settings.bytesPerSecond() > 0 ? "limited by an operator to " + new ByteRate(settings.bytesPerSecond()) + "; " : "";
         return limit + view.pace().orElse("a repair manager is about to take the next task");
+    }
+
+    /** No count has damaged shards, as they stay where they are. */
+    private static String nothingMissing(MetaReader reader, ClusterMap map, RepairDesk.View view) {
+        int damaged = RepairList.damaged(reader, map).size();
+        if (damaged > 0) {
+            return damaged + " damaged shards cannot be made again; `objectio-cli repair list --state unrepairable` names them";
+        }
+        return view.findings() > 0 ? "looks at shards that were found damaged or absent" : "nothing to repair";
     }
 
     private static String noDisk(ClusterMap map, long slots) {

@@ -131,7 +131,7 @@ final class RepairList {
     }
 
     /** Damaged shards that cannot be made again, of blobs that are not lost as a whole. */
-    private List<Repair> damaged(MetaReader reader, ClusterMap map) {
+    static List<Repair> damaged(MetaReader reader, ClusterMap map) {
         List<Repair> found = new ArrayList<>();
         for (Command.DamagedShard one : reader.damagedShards(DamagedShards.MAX_REMEMBERED)) {
             ShardId shard = one.shard();
