@@ -46,7 +46,7 @@ final class BlobSums {
         private final transient Place place;
 
         NotReadable(Place place, String why) {
-            super("shard " + place.index() + " on disk " + place.disk() + ": " + why);
+            super("shard " + (place.index() + 1) + " on disk " + place.disk() + ": " + why);
             this.place = place;
         }
 

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The sources of a blob: which of them to read now, and what was wrong with those that are out. One thread. */
@@ -55,7 +54,8 @@ final class Sources {
         }
         if (chosen.size() < k) {
             throw new RebuildFailed(Reason.TOO_FEW_SOURCES,
-                    chosen.size() + " shards can be read " + new TreeSet<>(chosen.keySet()) + " and " + k + " are needed; " + describe());
+                    chosen.size() + " shards can be read " + chosen.keySet().stream().map(index -> index + 1).sorted().toList() + " and "
+                            + k + " are needed; " + describe());
         }
         return List.copyOf(chosen.values());
     }
@@ -73,11 +73,12 @@ final class Sources {
 
     List<SourceFault> faults() { return List.copyOf(faults.values()); }
 
+    /** People count shards from 1. */
     private String describe() {
         return faults.isEmpty()
                 ? "no other source was named"
                 : faults.values().stream().sorted(Comparator.comparing(fault -> fault.kind() == Kind.ABSENT)).limit(MAX_DESCRIBED)
-                        .map(fault -> "shard " + fault.index() + " " + fault.kind() + ": " + fault.message())
+                        .map(fault -> "shard " + (fault.index() + 1) + " " + fault.kind() + ": " + fault.message())
                         .collect(Collectors.joining("; "));
     }
 }

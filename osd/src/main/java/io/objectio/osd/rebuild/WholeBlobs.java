@@ -72,7 +72,7 @@ public final class WholeBlobs implements BlobCheck {
         for (int index = 0; index < k; index++) {
             Optional<Place> place = place(group, row, index);
             if (place.isEmpty()) {
-                return new Outcome.Unknown("shard " + index + " is missing, or nobody knows where its disk is");
+                return new Outcome.Unknown("shard " + (index + 1) + " is missing, or nobody knows where its disk is");
             }
             places.add(place.get());
         }
@@ -86,7 +86,8 @@ public final class WholeBlobs implements BlobCheck {
         for (int index = 0; index < row.shardCrcs().size(); index++) {
             int crc = sums.shardCrcs().get(index);
             if (crc != row.shardCrcs().get(index)) {
-                wrong.add(String.format("shard %d should have crc %08x and the commit says %08x", index, crc, row.shardCrcs().get(index)));
+                wrong.add(String.format("shard %d should have crc %08x and the commit says %08x", index + 1, crc,
+                        row.shardCrcs().get(index)));
             }
         }
         if (sums.plainCrc() != row.plainCrc()) {

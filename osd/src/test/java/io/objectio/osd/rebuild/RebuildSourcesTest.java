@@ -72,8 +72,8 @@ class RebuildSourcesTest {
         RebuildResult result = cluster.one(6, cluster.wanted(blob, without(5), cluster.at(5, 6)));
         assertThat(only(result)).isInstanceOfSatisfying(TargetResult.Failed.class, failed -> {
             assertThat(failed.reason()).isEqualTo(Reason.TOO_FEW_SOURCES);
-            assertThat(failed.message()).contains("3 shards can be read [1, 3, 4] and 4 are needed").contains("shard 0 ABSENT")
-                    .contains("shard 2 CORRUPT");
+            assertThat(failed.message()).contains("3 shards can be read [2, 4, 5] and 4 are needed").contains("shard 1 ABSENT")
+                    .contains("shard 3 CORRUPT");
         });
         assertThat(result.faults()).extracting(SourceFault::index, SourceFault::kind)
                 .containsExactlyInAnyOrder(tuple(0, Kind.ABSENT),

@@ -67,7 +67,7 @@ class SumBlobTest {
         Blob blob = fixture.stored(4, 70_000, 0, 1, 5);
         assertThat(sum(blob, 70_000, List.of())).isInstanceOfSatisfying(OsdResponse.Refused.class, refused -> {
             assertThat(refused.reason()).isEqualTo(OsdResponse.Reason.TOO_FEW_SOURCES);
-            assertThat(refused.message()).startsWith("3 shards can be read and 4 are needed").contains("shard 0 on disk");
+            assertThat(refused.message()).startsWith("3 shards can be read and 4 are needed").contains("shard 1 on disk");
         });
         assertThat(sum(blob, 0, List.of())).isInstanceOfSatisfying(OsdResponse.Refused.class,
                 refused -> assertThat(refused.reason()).isEqualTo(OsdResponse.Reason.BAD_REQUEST));

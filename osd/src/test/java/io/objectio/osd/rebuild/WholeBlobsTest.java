@@ -81,7 +81,7 @@ class WholeBlobsTest {
             crcs[index] ^= 1;
             int bad = index;
             assertThat(check(blob, plain, CrcList.of(crcs))).isInstanceOfSatisfying(Outcome.Wrong.class,
-                    wrong -> assertThat(wrong.what()).startsWith("shard " + bad + " should have crc "));
+                    wrong -> assertThat(wrong.what()).startsWith("shard " + (bad + 1) + " should have crc "));
         }
         assertThat(check(blob, plain ^ 1, blob.crcs())).isInstanceOfSatisfying(Outcome.Wrong.class,
                 wrong -> assertThat(wrong.what()).startsWith("the plain bytes have crc "));
@@ -91,10 +91,10 @@ class WholeBlobsTest {
     void saysNothingOfABlobThatCannotBeReadWhole() throws Exception {
         Blob blob = fixture.stored(5, 2_500_000, 2);
         assertThat(check(blob, plainCrc(5, 2_500_000), blob.crcs())).isInstanceOfSatisfying(Outcome.Unknown.class,
-                unknown -> assertThat(unknown.why()).startsWith("shard 2 on disk "));
+                unknown -> assertThat(unknown.why()).startsWith("shard 3 on disk "));
         exceptions = List.of(new ShardException(1, Optional.empty()));
         assertThat(check(blob, 0, blob.crcs())).isInstanceOfSatisfying(Outcome.Unknown.class,
-                unknown -> assertThat(unknown.why()).startsWith("shard 1 is missing"));
+                unknown -> assertThat(unknown.why()).startsWith("shard 2 is missing"));
     }
 
     @Test
