@@ -141,11 +141,14 @@ final class RepairFixture implements AutoCloseable {
         return new MetaRequest.LeaseRepair(new NodeId(worker), figures, held, ended, 4);
     }
 
-    RepairTask awaitTask(String worker) throws Exception {
+    RepairTask awaitTask(String worker) throws Exception { return awaitTask(worker, RepairTask.class); }
+
+    /** Tasks of other kinds are dropped. */
+    <T extends RepairTask> T awaitTask(String worker, Class<T> kind) throws Exception {
         Ticker ticker = Ticker.system();
         long end = ticker.nanos() + Duration.ofSeconds(20).toNanos();
         while (true) {
-            List<RepairTask> tasks = lease(worker, List.of(), List.of()).tasks();
+            List<T> tasks = lease(worker, List.of(), List.of()).tasks().stream().filter(kind::isInstance).map(kind::cast).toList();
             if (!tasks.isEmpty()) {
                 return tasks.getFirst();
             }

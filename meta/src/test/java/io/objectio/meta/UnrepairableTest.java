@@ -57,7 +57,7 @@ class UnrepairableTest {
                 assertThat(repair.object()).contains("photos/damaged");
                 assertThat(repair.detail()).contains("shard 2 on osd1 /disk", "3 shards can be read, 4 are needed");
             }));
-            RepairTask other = first.isEmpty() ? store.awaitTask("rm1") : first.getFirst();
+            RepairTask other = first.isEmpty() ? store.awaitTask("rm1", RepairTask.Exceptions.class) : first.getFirst();
             assertThat(other).as("what can be repaired is handed out").isInstanceOf(RepairTask.Exceptions.class);
 
             store.ask(new MetaRequest.ReportFindings(List.of(new Finding(damaged, disk, Finding.Kind.CORRUPT))));
@@ -74,11 +74,7 @@ class UnrepairableTest {
             PgRow pg = store.group();
             BucketId bucket = store.createBucket(1, "photos");
             ShardId damaged = new ShardId(pg.id(), store.putObject(bucket, "damaged", 2), 1);
-            DiskId disk = pg.slots().get(1).current();
-            store.ask(new MetaRequest.ReportFindings(List.of(new Finding(damaged, disk, Finding.Kind.CORRUPT))));
-            RepairTask.Check check = (RepairTask.Check) lease(store, List.of(), List.of()).getFirst();
-            lease(store, List.of(), List.of(ended(check, damaged, disk, "too few sources")));
-            await().untilAsserted(() -> assertThat(unrepairable(store, 100)).hasSize(1));
+            cannotBeMended(store, damaged);
 
             store.restart();
 
@@ -129,8 +125,63 @@ class UnrepairableTest {
         }
     }
 
-    private static String reason(RepairFixture store) throws Exception {
-        return ((AdminResponse.RepairStatus) store.ask(new AdminRequest.GetRepairStatus())).reason();
+    @Test
+    @DisplayName("S30: a damaged shard that cannot be made again counts as missing, and with two more its object has too few")
+    void damagedShardsAreCounted() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            PgRow pg = store.group();
+            BucketId bucket = store.createBucket(1, "photos");
+            BlobId blob = store.putObject(bucket, "damaged", 2);
+            store.putObject(bucket, "whole", 3);
+
+            cannotBeMended(store, new ShardId(pg.id(), blob, 0), new ShardId(pg.id(), blob, 1));
+            assertThat(status(store).missing()).containsExactly(1L, 0L, 1L);
+            assertThat(status(store).lost()).isZero();
+
+            store.submit(
+                    new Mutation.ShardsLost(pg.slots().get(1).current(), Incarnation.of(1, 1), List.of(new ShardId(pg.id(), blob, 1))));
+            assertThat(status(store).missing()).as("a shard that is damaged and then lost is one").containsExactly(1L, 0L, 1L);
+
+            store.submit(
+                    new Mutation.ShardsLost(pg.slots().get(4).current(), Incarnation.of(1, 1), List.of(new ShardId(pg.id(), blob, 4))));
+            assertThat(status(store).missing()).containsExactly(1L, 0L, 0L);
+            assertThat(status(store).lost()).isEqualTo(1);
+            assertThat(status(store).queue()).isZero();
+            assertThat(((AdminResponse.ClusterStatus) store.ask(new AdminRequest.GetClusterStatus())).lost()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    @DisplayName("a shard that could not be made again is tried without anybody's asking when nothing speaks against it any more")
+    void whatHasEnoughSourcesAgainIsTried() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            PgRow pg = store.group();
+            ShardId damaged = new ShardId(pg.id(), store.putObject(store.createBucket(1, "photos"), "damaged", 2), 1);
+            cannotBeMended(store, damaged);
+
+            store.restart();
+            RepairTask.Check again = store.awaitTask("rm1", RepairTask.Check.class);
+            assertThat(again.blobs()).containsExactly(new RepairTask.CheckedBlob(pg.id(), damaged.blob(), List.of(1)));
+            lease(store, List.of(), List.of(ended(again, damaged, pg.slots().get(1).current(), "")));
+
+            await().untilAsserted(() -> assertThat(status(store).missing()).containsExactly(1L, 0L, 0L));
+        }
+    }
+
+    /** Somebody finds them damaged, and the repair manager has too few sources. */
+    private static void cannotBeMended(RepairFixture store, ShardId... shards) throws Exception {
+        for (ShardId shard : shards) {
+            DiskId disk = store.group().slots().get(shard.index()).current();
+            store.ask(new MetaRequest.ReportFindings(List.of(new Finding(shard, disk, Finding.Kind.CORRUPT))));
+            lease(store, List.of(), List.of(ended(store.awaitTask("rm1", RepairTask.Check.class), shard, disk, "too few sources")));
+        }
+        await().untilAsserted(() -> assertThat(unrepairable(store, 100)).hasSize(shards.length));
+    }
+
+    private static String reason(RepairFixture store) throws Exception { return status(store).reason(); }
+
+    private static AdminResponse.RepairStatus status(RepairFixture store) throws Exception {
+        return (AdminResponse.RepairStatus) store.ask(new AdminRequest.GetRepairStatus());
     }
 
     private static RepairReport.Ended ended(RepairTask.Check check, ShardId shard, DiskId disk, String problem) {

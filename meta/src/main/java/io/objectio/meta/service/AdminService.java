@@ -183,7 +183,7 @@ final class AdminService implements AutoCloseable {
 
     private Message clusterStatus(MetaReader reader) {
         ClusterMap map = cache.map(reader);
-        Counts counts = reader.counts();
+        Counts counts = reader.health(map);
         long writable = map.pgs().stream().filter(pg -> map.writability(pg) == Writability.WRITABLE).count();
         long degraded = map.pgs().stream().filter(pg -> map.writability(pg) != Writability.WRITABLE).count();
         return new AdminResponse.ClusterStatus(map.cluster().toString(), osds(map), disks(reader, map), groupReport.own(), map.pgs().size(),

@@ -5,19 +5,42 @@ import io.objectio.meta.command.Command.DamagedShard;
 import io.objectio.meta.command.Command.KeepDamaged;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.meta.RepairReport;
+import io.objectio.meta.state.DamagedBlob;
+import io.objectio.common.cluster.ClusterMap;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Shards that are damaged where they should be and that nobody can make again: they stay where they are, as the good part of them may still serve a
- * reader, so no count of the state names them. Their list is kept with the state, for who leads next.
+ * reader, so no exception row names them. Their list is kept with the state, for who leads next. One thread at a time.
  */
 final class DamagedShards {
     /** What is more is found again when these are mended or gone. */
-    static final int MAX_REMEMBERED = 10_000;
+    private static final int MAX_REMEMBERED = 10_000;
+    private static final long LOOK_AGAIN_NANOS = Duration.ofSeconds(5).toNanos();
 
-    private DamagedShards() {}
+    private Set<DamagedBlob> tried = Set.of();
+    private OptionalLong lookedAt = OptionalLong.empty();
+
+    /** Those whose blobs have enough other shards by now, as a disk is back or one was mended: once, until something else becomes of the blob. */
+    List<ShardId> toTryAgain(MetaReader reader, ClusterMap map, long now) {
+        if (lookedAt.isPresent() && now - lookedAt.getAsLong() < LOOK_AGAIN_NANOS) {
+            return List.of();
+        }
+        lookedAt = OptionalLong.of(now);
+        List<DamagedBlob> hopeful = reader.damagedBlobs(map).stream().filter(DamagedBlob::mayBeMended).toList();
+        Set<DamagedBlob> before = tried;
+        tried = Set.copyOf(hopeful);
+        return hopeful.stream().filter(blob -> !before.contains(blob)).flatMap(blob -> blob.shards().stream()).map(DamagedShard::shard)
+                .toList();
+    }
+
+    /** What was to be tried is forgotten. */
+    void clear() { tried = Set.of(); }
 
     /** What the list lacks of a worker's report; empty if it says the same. */
     static Optional<KeepDamaged> news(MetaReader reader, List<RepairReport.Shard> shards) {

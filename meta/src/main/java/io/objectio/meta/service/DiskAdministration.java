@@ -105,8 +105,8 @@ final class DiskAdministration {
         }
         DiskRow disk = found.get();
         ClusterMap without = without(map, disk);
-        Counts before = reader.countsBy(map);
-        Counts after = reader.countsBy(without);
+        Counts before = reader.health(map);
+        Counts after = reader.health(without);
         String refusal = after.lost() > before.lost() && !request.acceptDataLoss()
                 ? String.format(Locale.ROOT, "%,d objects would be left with fewer shards than it takes to read them: wait until repair"
                         + " has made the missing ones anew, or bring back disks that are away", after.lost() - before.lost())
@@ -160,7 +160,7 @@ final class DiskAdministration {
                     + disk.osd() + " " + disk.path();
         }
         long waiting = map.pgs().stream().filter(pg -> pg.names(disk.id())).count();
-        Counts counts = reader.countsBy(map);
+        Counts counts = reader.health(map);
         if (force && waiting > 0 && counts.lost() > 0) {
             return String.format(Locale.ROOT,
                     "%,d placement groups still use the disk, and %,d objects have too few shards without it: what can"

@@ -69,7 +69,7 @@ final class RepairAdmin {
 
     AdminResponse.RepairStatus status(MetaReader reader) {
         ClusterMap map = cache.map(reader);
-        Counts counts = reader.counts();
+        Counts counts = reader.health(map);
         RepairSettings settings = reader.repairSettings();
         RepairDesk.View view = desk.view(reader);
         int moving = (int) map.pgs().stream().flatMap(pg -> pg.slots().stream()).filter(Slot::moving).count();
@@ -77,7 +77,7 @@ final class RepairAdmin {
                 .filter(slot -> !slot.moving() && !map.readable(slot.current())).count();
         long queue = RepairDesk.queue(counts);
         return new AdminResponse.RepairStatus(settings.paused(), settings.bytesPerSecond(), queue, view.inFlight(), view.completed(),
-                view.etaSeconds(), reason(reader, map, settings, view, queue, waiting), counts.missing(), counts.lost(), moving,
+                view.etaSeconds(), reason(reader, map, settings, view, waiting), counts.missing(), counts.lost(), moving,
                 (int) waiting,
                 misplaced(reader, map, counts),
                 view.findings(), view.workers(), view.speed().bytes(), view.speed().shards(), rates(map, view),
@@ -113,16 +113,17 @@ final class RepairAdmin {
         return rates;
     }
 
-    private static String reason(MetaReader reader, ClusterMap map, RepairSettings settings, RepairDesk.View view, long queue,
-            long waiting) {
+    private static String reason(MetaReader reader, ClusterMap map, RepairSettings settings, RepairDesk.View view, long waiting) {
         if (settings.paused()) {
-            return "paused by an operator; `objectio-cli repair resume` goes on";
+            return "paused by an operator"
+                    + (view.findings() > 0 ? ", and " + view.findings() + " shards that were found damaged or absent wait" : "")
+                    + "; `objectio-cli repair resume` goes on";
         }
         if (view.workers() == 0) {
             return "no repair manager is in touch with the metadata leader";
         }
         if (view.candidates().isEmpty()) {
-            return queue == 0 && waiting == 0 ? nothingMissing(reader, map, view) : noDisk(map, waiting);
+            return RepairDesk.queue(reader.countsBy(map)) == 0 && waiting == 0 ? nothingMissing(reader, map, view) : noDisk(map, waiting);
         }
         boolean allWait = view.candidates().stream().allMatch(candidate -> view.waiting().containsKey(candidate.work()));
         if (allWait) {
@@ -133,7 +134,6 @@ final class RepairAdmin {
         return limit + view.pace().orElse("a repair manager is about to take the next task");
     }
 
-    /** No count has damaged shards, as they stay where they are. */
     private static String nothingMissing(MetaReader reader, ClusterMap map, RepairDesk.View view) {
         int damaged = RepairList.damaged(reader, map).size();
         if (damaged > 0) {

@@ -68,6 +68,7 @@ final class RepairDesk {
     private final Ticker ticker;
     private final RepairLeases leases = new RepairLeases();
     private final RepairHints hints = new RepairHints();
+    private final DamagedShards damaged = new DamagedShards();
     private final RepairRates rates = new RepairRates();
     private final Deque<Checks.Asked> asked = new ArrayDeque<>();
     private final Map<Long, Checks> checks = new HashMap<>();
@@ -105,6 +106,7 @@ final class RepairDesk {
         rates.limitIs(settings.bytesPerSecond());
         keepPasses(settings, now);
         ClusterMap map = look(reader, now);
+        hints.addAgain(damaged.toTryAgain(reader, map, now));
         List<RepairTask> tasks = settings.paused()
                 ? List.of()
                 : grant(reader, map, settings, request.worker(), Math.clamp(request.want(), 0, MAX_TASKS), now);
@@ -195,6 +197,7 @@ final class RepairDesk {
             leases.begin(term);
             rates.begin();
             hints.clear();
+            damaged.clear();
             checks.clear();
             checkTries.clear();
             passes.clear();

@@ -56,6 +56,9 @@ final class RepairHints {
         blob.indexes().forEach(index -> waiting.add(new ShardId(blob.pg(), blob.blob(), index)));
     }
 
+    /** At the end of the line, whether or not there is room. */
+    void addAgain(List<ShardId> shards) { waiting.addAll(shards); }
+
     int size() { return waiting.size(); }
 
     long dropped() { return dropped; }

@@ -7,19 +7,16 @@ import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
-import io.objectio.meta.command.Command;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.Repair;
 import io.objectio.protocol.admin.AdminResponse.RepairState;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
-import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.rpc.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * {@code repair list}, in pages: what the desk has to do, damaged shards that cannot be made again, then the blobs that have too few shards, read from the rows. The
@@ -132,23 +129,12 @@ final class RepairList {
 
     /** Damaged shards that cannot be made again, of blobs that are not lost as a whole. */
     static List<Repair> damaged(MetaReader reader, ClusterMap map) {
-        List<Repair> found = new ArrayList<>();
-        for (Command.DamagedShard one : reader.damagedShards(DamagedShards.MAX_REMEMBERED)) {
+        return reader.damagedBlobs(map).stream().filter(blob -> blob.gone() <= blob.m()).flatMap(blob -> blob.shards().stream().map(one -> {
             ShardId shard = one.shard();
-            if (reader.answer(new MetaRequest.GetRepairBlobs(shard.pg(), List.of(shard.blob()))) instanceof MetaResponse.RepairBlobs rows
-                    && !rows.blobs().isEmpty() && !isLost(map, rows.group(), rows.blobs().getFirst())) {
-                String where = one.disk().flatMap(map::disk).map(row -> " on " + row.osd() + " " + row.path()).orElse("");
-                found.add(new Repair(RepairState.UNREPAIRABLE, "shard", shard.pg(), Optional.of(shard.blob()),
-                        rows.blobs().getFirst().owners(), -1, Optional.empty(),
-                        "shard " + (shard.index() + 1) + where + ": " + one.problem()));
-            }
-        }
-        return found;
-    }
-
-    private static boolean isLost(ClusterMap map, PgRow group, RepairBlob blob) {
-        return IntStream.range(0, group.slots().size()).filter(index -> ObjectNames.place(group, blob, index).filter(map::there).isEmpty())
-                .count() > group.scheme().m();
+            String where = one.disk().flatMap(map::disk).map(row -> " on " + row.osd() + " " + row.path()).orElse("");
+            return new Repair(RepairState.UNREPAIRABLE, "shard", shard.pg(), Optional.of(shard.blob()), blob.owners(), -1, Optional.empty(),
+                    "shard " + (shard.index() + 1) + where + ": " + one.problem());
+        })).toList();
     }
 
     /** Blobs of which fewer than k shards are known to be there, from groups whose counts say that they have some. */

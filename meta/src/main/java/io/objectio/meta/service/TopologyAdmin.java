@@ -44,7 +44,7 @@ final class TopologyAdmin {
         Set<String> gateways = reader.openSessions().stream().filter(session -> session.role() == RpcPeer.Role.GATEWAY)
                 .map(MetaReader.OpenSession::owner).collect(Collectors.toSet());
         var members = metaLog.member().status().members();
-        return new StopAdvisor(map, members, gateways, reader::countsBy, memberSilentMillis).check(target).<Message>map(check -> check)
+        return new StopAdvisor(map, members, gateways, reader::health, memberSilentMillis).check(target).<Message>map(check -> check)
                 .orElseGet(() -> new MetaResponse.Failed(MetaError.NO_SUCH_OSD, "nothing here is called '" + target + "'. OSDs: "
                         + names(map.osds().stream().map(osd -> osd.id().name())) + "; hosts: "
                         + names(map.disks().stream().map(disk -> disk.domain().host())) + "; metadata nodes: "

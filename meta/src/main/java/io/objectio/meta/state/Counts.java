@@ -1,6 +1,7 @@
 package io.objectio.meta.state;
 
 import io.objectio.common.id.PgId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -17,6 +18,17 @@ public record Counts(long buckets, long objects, long bytes, List<Long> missing,
     public Counts {
         missing = List.copyOf(missing);
         groups = Map.copyOf(groups);
+    }
+
+    /** The same, with the damaged shards of these blobs taken for missing ones. */
+    Counts with(List<DamagedBlob> damaged) {
+        CountCatalog.Tally tally = new CountCatalog.Tally(missing.size() - 1);
+        Collections.copy(tally.missing, missing);
+        for (DamagedBlob blob : damaged) {
+            tally.add(blob.gone(), blob.m(), new BlobSum(-blob.owners(), 0, 0, 0));
+            tally.add(blob.bad(), blob.m(), new BlobSum(blob.owners(), 0, 0, 0));
+        }
+        return new Counts(buckets, objects, bytes, tally.missing, lost + tally.lost, garbage, groups);
     }
 
     /** Blobs of a group and their plain bytes. */

@@ -9,11 +9,15 @@ import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowBatch;
 import io.objectio.meta.store.RowCursor;
 import io.objectio.meta.store.Rows;
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.Fields;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Damaged shards that nobody can make again, for people to see. They go with their blob, or when somebody found them good.
@@ -47,6 +51,26 @@ final class DamagedCatalog {
             }
         }
         return found;
+    }
+
+    /** Their blobs, judged by the disks as the map has them. */
+    static List<DamagedBlob> blobs(Rows rows, ClusterMap map) {
+        return all(rows, Integer.MAX_VALUE).stream()
+                .collect(Collectors.groupingBy(one -> one.shard().blob(), LinkedHashMap::new, Collectors.toList())).values().stream()
+                .flatMap(shards -> blob(rows, map, shards).stream()).toList();
+    }
+
+    private static Optional<DamagedBlob> blob(Rows rows, ClusterMap map, List<DamagedShard> listed) {
+        BlobId blob = listed.getFirst().shard().blob();
+        return map.pg(listed.getFirst().shard().pg()).flatMap(pg -> BlobCatalog.find(rows, pg.id(), blob).map(record -> {
+            Slots slots = Slots.of(pg, blob, BlobCatalog.exceptions(rows, pg.id(), blob));
+            int gone = slots.gone(map, pg);
+            List<DamagedShard> shards = listed.stream().filter(one -> (gone >>> one.shard().index() & 1) != 0
+                    || one.disk().map(slots.home(pg, one.shard().index())::equals).orElse(true)).toList();
+            int bad = shards.stream().mapToInt(one -> 1 << one.shard().index()).reduce(gone, (one, other) -> one | other);
+            return new DamagedBlob(shards, Integer.bitCount(gone), Integer.bitCount(bad), pg.scheme().m(),
+                    BlobOwners.known(rows, blob, record));
+        }));
     }
 
     static void forget(RowBatch rows, PgId pg, BlobId blob) {

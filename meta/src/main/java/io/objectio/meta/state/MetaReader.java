@@ -95,6 +95,11 @@ public final class MetaReader implements AutoCloseable {
         return DamagedCatalog.all(view, limit);
     }
 
+    /** Their blobs, judged by the disks as this map has them. Three look-ups for each. */
+    public List<DamagedBlob> damagedBlobs(ClusterMap map) {
+        return DamagedCatalog.blobs(view, map);
+    }
+
     /** Is the shard one of them? */
     public boolean isDamaged(ShardId shard) { return DamagedCatalog.has(view, shard); }
 
@@ -246,6 +251,11 @@ public final class MetaReader implements AutoCloseable {
     /** The same, judged by a map of the same groups: one that is known already, or what if. */
     public Counts countsBy(ClusterMap map) {
         return CountCatalog.read(view, map);
+    }
+
+    /** What people are told: as {@link #countsBy}, and a damaged shard that could not be made again is a missing one. */
+    public Counts health(ClusterMap map) {
+        return countsBy(map).with(damagedBlobs(map));
     }
 
     /** Did an operator give the disk up in its present life? */

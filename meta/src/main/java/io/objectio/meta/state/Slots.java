@@ -77,12 +77,15 @@ public record Slots(int missing, int settled, List<At> elsewhere) {
     int on(PgRow pg, DiskId disk) {
         int count = 0;
         for (int index = 0; index < pg.slots().size(); index++) {
-            Slot slot = pg.slots().get(index);
-            DiskId home = elsewhere(index).map(At::disk)
-                    .orElse(settled(index) ? slot.current() : slot.previous().orElse(slot.current()));
-            count += (missing >>> index & 1) == 0 && home.equals(disk) ? 1 : 0;
+            count += (missing >>> index & 1) == 0 && home(pg, index).equals(disk) ? 1 : 0;
         }
         return count;
+    }
+
+    /** Where a shard that is not missing lies; of a slot that moves: the old disk, until the new one has it. */
+    DiskId home(PgRow pg, int index) {
+        Slot slot = pg.slots().get(index);
+        return elsewhere(index).map(At::disk).orElse(settled(index) ? slot.current() : slot.previous().orElse(slot.current()));
     }
 
     Slots withoutSettled(int slot) { return new Slots(missing, settled & ~(1 << slot), elsewhere); }
