@@ -15,5 +15,11 @@ public record BlobId(SessionId session, long counter) implements Comparable<Blob
     }
 
     @Override
+    public boolean equals(Object other) { return other instanceof BlobId that && counter == that.counter && session.equals(that.session); }
+
+    @Override
+    public int hashCode() { return session.hashCode() * 31 + Long.hashCode(counter); }
+
+    @Override
     public String toString() { return session + "-" + counter; }
 }

@@ -19,5 +19,11 @@ public record DiskId(long high, long low) implements Comparable<DiskId> {
     }
 
     @Override
+    public boolean equals(Object other) { return other instanceof DiskId that && high == that.high && low == that.low; }
+
+    @Override
+    public int hashCode() { return Long.hashCode(high) * 31 + Long.hashCode(low); }
+
+    @Override
     public String toString() { return Hex.text128(high, low); }
 }

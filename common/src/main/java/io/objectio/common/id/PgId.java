@@ -17,5 +17,11 @@ public record PgId(int group, int generation, long number) implements Comparable
     public int compareTo(PgId other) { return Long.compareUnsigned(value(), other.value()); }
 
     @Override
+    public boolean equals(Object other) { return other instanceof PgId that && value() == that.value(); }
+
+    @Override
+    public int hashCode() { return (group * 31 + generation) * 31 + Long.hashCode(number); }
+
+    @Override
     public String toString() { return "pg" + group + "." + generation + "." + number; }
 }

@@ -23,5 +23,11 @@ public record SessionId(long value) implements Comparable<SessionId> {
     public int compareTo(SessionId other) { return Long.compareUnsigned(value, other.value); }
 
     @Override
+    public boolean equals(Object other) { return other instanceof SessionId that && value == that.value; }
+
+    @Override
+    public int hashCode() { return Long.hashCode(value); }
+
+    @Override
     public String toString() { return Generations.text(value); }
 }

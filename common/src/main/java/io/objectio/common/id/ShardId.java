@@ -17,5 +17,13 @@ public record ShardId(PgId pg, BlobId blob, int index) implements Comparable<Sha
     public int compareTo(ShardId other) { return ORDER.compare(this, other); }
 
     @Override
+    public boolean equals(Object other) {
+        return other instanceof ShardId that && index == that.index && blob.equals(that.blob) && pg.equals(that.pg);
+    }
+
+    @Override
+    public int hashCode() { return (pg.hashCode() * 31 + blob.hashCode()) * 31 + index; }
+
+    @Override
     public String toString() { return pg + "/" + blob + "/" + index; }
 }

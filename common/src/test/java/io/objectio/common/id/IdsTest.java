@@ -35,6 +35,19 @@ class IdsTest {
     }
 
     @Test
+    void shardsAreEqualOnlyWhereAllTheirPartsAre() {
+        assertThat(shard(1, 2, 3, 4, 5, 6)).isEqualTo(shard(1, 2, 3, 4, 5, 6)).hasSameHashCodeAs(shard(1, 2, 3, 4, 5, 6)).isNotIn(
+                shard(0, 2, 3, 4, 5, 6), shard(1, 0, 3, 4, 5, 6), shard(1, 2, 0, 4, 5, 6), shard(1, 2, 3, 0, 5, 6), shard(1, 2, 3, 4, 0, 6),
+                shard(1, 2, 3, 4, 5, 0));
+        assertThat(new DiskId(1, 2)).isEqualTo(new DiskId(1, 2)).hasSameHashCodeAs(new DiskId(1, 2)).isNotIn(new DiskId(0, 2),
+                new DiskId(1, 0));
+    }
+
+    private static ShardId shard(int group, int generation, long number, long session, long counter, int index) {
+        return new ShardId(new PgId(group, generation, number), new BlobId(new SessionId(session), counter), index);
+    }
+
+    @Test
     void keysAreOrderedByTheirUtf8BytesAsS3Lists() {
         String beyondBmp = new String(Character.toChars(0x1F600));
         List<ObjectKey> sorted = Stream.of("\uFFFD", beyondBmp, "b", "a/b", "a", "é").map(ObjectKey::new).sorted().toList();

@@ -36,7 +36,7 @@ final class ShardHomes {
     static ShardException missing(int index) { return new ShardException(index, Optional.empty()); }
 
     static Optional<ShardException> of(List<ShardException> exceptions, int index) {
-        return exceptions.stream().filter(row -> row.index() == index).findFirst();
+        return exceptions.isEmpty() ? Optional.empty() : exceptions.stream().filter(row -> row.index() == index).findFirst();
     }
 
     /** May the disk hold this shard by what the state says? */

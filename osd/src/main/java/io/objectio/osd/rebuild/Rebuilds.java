@@ -4,7 +4,6 @@ import io.objectio.codec.ErasureCodec;
 import io.objectio.codec.layout.StripeLayout;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.CodingScheme;
-import io.objectio.common.id.PgId;
 import io.objectio.common.lifecycle.LowPriority;
 import io.objectio.common.time.Scheduler;
 import io.objectio.osd.service.Rebuilder;
@@ -62,8 +61,6 @@ public final class Rebuilds implements Rebuilder {
 
     private static final Logger log = LoggerFactory.getLogger(Rebuilds.class);
 
-    private record Key(PgId pg, BlobId blob) {}
-
     private record Asked(RebuildBlob blob, ReadTurns turns, CompletableFuture<RebuildResult> result) {}
 
     private final BiFunction<Integer, Integer, ErasureCodec> codecs;
@@ -76,7 +73,7 @@ public final class Rebuilds implements Rebuilder {
             new LinkedBlockingQueue<>(), LowPriority.threads("rebuild-one-"));
     private final BlobSums blobSums;
     private final AtomicInteger requests = new AtomicInteger();
-    private final Map<Key, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+    private final Map<BlobId, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
 
     /** @param codecs by k and m */
     public Rebuilds(BiFunction<Integer, Integer, ErasureCodec> codecs, RebuildMemory memory, WriteFence fence, Rpc rpc,
@@ -216,12 +213,12 @@ public final class Rebuilds implements Rebuilder {
 
     private void smallOnes(DiskStore store, List<SmallBlob> blobs) throws InterruptedException {
         CompletableFuture<Void> end = new CompletableFuture<>();
-        List<Key> turns = new ArrayList<>();
+        List<BlobId> turns = new ArrayList<>();
         List<SmallBlob> free = new ArrayList<>();
         try {
             for (SmallBlob one : blobs) {
                 RebuildBlob blob = one.asked();
-                Key key = new Key(blob.pg(), blob.blob());
+                BlobId key = blob.blob();
                 // What is being made or may not be written is found out alone.
                 if (fence.check(blob.pg(), blob.pgEpoch()).isEmpty() && running.putIfAbsent(key, end) == null) {
                     turns.add(key);
@@ -245,7 +242,7 @@ public final class Rebuilds implements Rebuilder {
     }
 
     private RebuildResult afterOthersOfTheBlob(DiskStore store, RebuildBlob blob, Runnable endTurn) throws InterruptedException {
-        Key key = new Key(blob.pg(), blob.blob());
+        BlobId key = blob.blob();
         CompletableFuture<Void> end = new CompletableFuture<>();
         for (CompletableFuture<Void> other = running.putIfAbsent(key, end); other != null; other = running.putIfAbsent(key, end)) {
             try {

@@ -97,7 +97,7 @@ final class CheckRun implements TaskRun {
             });
             plans.add(planner.plan(blob, bad, false));
         }
-        Map<Rebuilding.Key, Rebuilding.Made> made = tools.rebuilding().run(plans, rows.group().scheme(), task.spares() <= 0);
+        Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(plans, rows.group().scheme(), task.spares() <= 0);
         Placing.tell(tools.meta(), map, plans, made, rows.losses());
         for (BlobPlan plan : plans) {
             Optional.ofNullable(asked.get(plan.blob().row().blob())).ifPresent(blob -> tell(plan, blob, seen, made));
@@ -168,14 +168,14 @@ final class CheckRun implements TaskRun {
         };
     }
 
-    private void tell(BlobPlan plan, CheckedBlob asked, Map<ShardId, Seen> seen, Map<Rebuilding.Key, Rebuilding.Made> made) {
+    private void tell(BlobPlan plan, CheckedBlob asked, Map<ShardId, Seen> seen, Map<ShardId, Rebuilding.Made> made) {
         int rebuilt = 0;
         for (int index : asked.indexes()) {
             ShardId shard = new ShardId(asked.pg(), asked.blob(), index);
             Optional<BlobPlan.Target> target = plan.targets().stream().filter(one -> one.place().index() == index).findFirst();
             Seen what = seen.getOrDefault(shard, new Seen(State.UNKNOWN, Optional.empty(), "there is no such shard"));
             if (target.isPresent()) {
-                Rebuilding.Made one = made.get(new Rebuilding.Key(asked.pg(), asked.blob(), index));
+                Rebuilding.Made one = made.get(new ShardId(asked.pg(), asked.blob(), index));
                 Outcome outcome = Placing.outcome(plan, index, made);
                 String problem = switch (outcome) {
                     case Outcome.Durable() -> "";
@@ -208,7 +208,7 @@ final class CheckRun implements TaskRun {
     }
 
     /** What its own disk does not have and nobody can make: meta has to know, so that it is counted. */
-    private void lost(ClusterMap map, List<BlobPlan> plans, Map<ShardId, Seen> seen, Map<Rebuilding.Key, Rebuilding.Made> made)
+    private void lost(ClusterMap map, List<BlobPlan> plans, Map<ShardId, Seen> seen, Map<ShardId, Rebuilding.Made> made)
             throws OutOfReachException, InterruptedException {
         Map<DiskId, List<ShardId>> lost = new LinkedHashMap<>();
         for (BlobPlan plan : plans) {

@@ -74,7 +74,7 @@ final class ExceptionsRun implements TaskRun {
         ClusterMap map = tools.meta().mapWith(page.group());
         RepairPlanner planner = new RepairPlanner(map, page.group(), task.lease());
         List<BlobPlan> plans = page.blobs().stream().map((RepairBlob blob) -> planner.plan(blob, Set.of(), false)).toList();
-        Map<Rebuilding.Key, Rebuilding.Made> made = tools.rebuilding().run(plans, page.group().scheme(), task.spares() <= 0);
+        Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(plans, page.group().scheme(), task.spares() <= 0);
         Set<ShardId> taken = Placing.tell(tools.meta(), map, plans, made, page.losses());
         told += taken.size();
         for (BlobPlan plan : plans) {

@@ -1,5 +1,6 @@
 package io.objectio.repair.execute;
 
+import io.objectio.common.id.ShardId;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
@@ -96,7 +97,7 @@ final class MoveRun implements TaskRun {
         }
         // What nobody owns comes last within a slice.
         List<BlobPlan> order = plans.stream().sorted(Comparator.comparing(plan -> plan.blob().owners() == 0)).toList();
-        Map<Rebuilding.Key, Rebuilding.Made> made = tools.rebuilding().run(order, group.scheme(), endangered);
+        Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(order, group.scheme(), endangered);
         BlobId last = cut || page.last().isEmpty() ? plans.getLast().blob().row().blob() : page.last().get();
         return tell(map, page, plans, made, last);
     }
@@ -121,7 +122,7 @@ final class MoveRun implements TaskRun {
                 : moving.stream().flatMap(slot -> slot.settled().stream()).min(Comparator.naturalOrder());
     }
 
-    private Turn tell(ClusterMap map, MetaResponse.RepairBlobs page, List<BlobPlan> plans, Map<Rebuilding.Key, Rebuilding.Made> made,
+    private Turn tell(ClusterMap map, MetaResponse.RepairBlobs page, List<BlobPlan> plans, Map<ShardId, Rebuilding.Made> made,
             BlobId last)
             throws OutOfReachException, InterruptedException {
         PgRow group = page.group();
@@ -140,7 +141,7 @@ final class MoveRun implements TaskRun {
     }
 
     private boolean advance(ClusterMap map, MetaResponse.RepairBlobs page, int index, List<BlobPlan> plans,
-            Map<Rebuilding.Key, Rebuilding.Made> made,
+            Map<ShardId, Rebuilding.Made> made,
             BlobId last, Set<BlobId> told) throws OutOfReachException, InterruptedException {
         PgRow group = page.group();
         Slot slot = group.slots().get(index);
@@ -178,7 +179,7 @@ final class MoveRun implements TaskRun {
     }
 
     /** Empty where the slot had nothing to do for the blob. */
-    private static Optional<Outcome> outcome(BlobPlan plan, int index, Map<Rebuilding.Key, Rebuilding.Made> made) {
+    private static Optional<Outcome> outcome(BlobPlan plan, int index, Map<ShardId, Rebuilding.Made> made) {
         Optional<Outcome> stuck = plan.stuck().stream().filter(one -> one.index() == index)
                 .map(one -> (Outcome) new Outcome.NotNow(one.why())).findFirst();
         boolean targeted = plan.targets().stream()
@@ -186,7 +187,7 @@ final class MoveRun implements TaskRun {
         return targeted ? Optional.of(Placing.outcome(plan, index, made)) : stuck;
     }
 
-    private static boolean whole(BlobPlan plan, Map<Rebuilding.Key, Rebuilding.Made> made) {
+    private static boolean whole(BlobPlan plan, Map<ShardId, Rebuilding.Made> made) {
         return plan.stuck().isEmpty() && plan.targets().stream()
                 .allMatch(target -> Placing.outcome(plan, target.place().index(), made) instanceof Outcome.Durable);
     }

@@ -23,13 +23,13 @@ final class Placing {
 
     private Placing() {}
 
-    static Outcome outcome(BlobPlan plan, int index, Map<Rebuilding.Key, Rebuilding.Made> made) {
-        Rebuilding.Made one = made.get(new Rebuilding.Key(plan.blob().row().pg(), plan.blob().row().blob(), index));
+    static Outcome outcome(BlobPlan plan, int index, Map<ShardId, Rebuilding.Made> made) {
+        Rebuilding.Made one = made.get(new ShardId(plan.blob().row().pg(), plan.blob().row().blob(), index));
         return one == null ? new Outcome.NotNow("it was not asked for") : one.outcome();
     }
 
     /** The shards that meta has taken: those that close an exception. All are under way at once. lossesSeen: of the look-up that the plans were made of. */
-    static Set<ShardId> tell(MetaDoor meta, ClusterMap map, List<BlobPlan> plans, Map<Rebuilding.Key, Rebuilding.Made> made,
+    static Set<ShardId> tell(MetaDoor meta, ClusterMap map, List<BlobPlan> plans, Map<ShardId, Rebuilding.Made> made,
             long lossesSeen)
             throws OutOfReachException, InterruptedException {
         List<Mutation.ShardPlaced> placed = plans.stream().flatMap(plan -> plan.targets().stream()

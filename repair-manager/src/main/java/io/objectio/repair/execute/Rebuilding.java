@@ -1,10 +1,8 @@
 package io.objectio.repair.execute;
 
 import io.objectio.codec.layout.StripeLayout;
-import io.objectio.common.id.BlobId;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
-import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.osd.OsdRequest;
@@ -37,9 +35,6 @@ final class Rebuilding {
     /** Under a limit a call is what that allows in this time: larger ones are bursts for clients, and make the speed that is shown jump. */
     private static final Duration LIMITED_CALL = Duration.ofMillis(250);
 
-    /** One shard. */
-    record Key(PgId pg, BlobId blob, int index) {}
-
     /**
      * Both are empty where it was there already or was not made.
      *
@@ -70,8 +65,8 @@ final class Rebuilding {
     }
 
     /** An outcome for each target of each plan. endangered: the next loss would be data, so what only spares disks is left aside. */
-    Map<Key, Made> run(List<BlobPlan> plans, CodingScheme scheme, boolean endangered) throws InterruptedException {
-        Map<Key, Made> made = new ConcurrentHashMap<>();
+    Map<ShardId, Made> run(List<BlobPlan> plans, CodingScheme scheme, boolean endangered) throws InterruptedException {
+        Map<ShardId, Made> made = new ConcurrentHashMap<>();
         List<CompletableFuture<Void>> calls = new ArrayList<>();
         for (Batch batch : batches(plans, scheme, Math.min(config.batchBytes().bytes(), gate.bytesIn(LIMITED_CALL, endangered)))) {
             Optional<Gate.Pass> pass = gate.enter(batch.disk(), batch.bytes(), endangered);
@@ -121,7 +116,7 @@ final class Rebuilding {
         return new Batch(disk, plans.getFirst().targets().getFirst().place().address(), List.copyOf(plans), bytes);
     }
 
-    private CompletableFuture<Void> call(Batch batch, CodingScheme scheme, Gate.Pass pass, Map<Key, Made> made) {
+    private CompletableFuture<Void> call(Batch batch, CodingScheme scheme, Gate.Pass pass, Map<ShardId, Made> made) {
         OsdRequest request = new OsdRequest.RebuildShards(batch.disk(), batch.plans().stream().map(plan -> plan.request(scheme)).toList());
         int objects = batch.plans().stream().mapToInt(plan -> plan.blob().owners()).sum();
         figures.began(objects);
@@ -137,7 +132,7 @@ final class Rebuilding {
         });
     }
 
-    private void answered(Batch batch, Message answer, Gate.Pass pass, CodingScheme scheme, Map<Key, Made> made) {
+    private void answered(Batch batch, Message answer, Gate.Pass pass, CodingScheme scheme, Map<ShardId, Made> made) {
         if (answer instanceof OsdResponse.Rebuilt(var results, var foreground) && results.size() == batch.plans().size()) {
             pass.end(batch.address(), foreground);
             for (int i = 0; i < results.size(); i++) {
@@ -157,17 +152,17 @@ final class Rebuilding {
         }
     }
 
-    private void refused(Batch batch, String why, Map<Key, Made> made) {
+    private void refused(Batch batch, String why, Map<ShardId, Made> made) {
         gate.failed(batch.disk(), why);
         all(batch, new Outcome.NotNow(why), made);
     }
 
-    private static void all(Batch batch, Outcome outcome, Map<Key, Made> made) {
+    private static void all(Batch batch, Outcome outcome, Map<ShardId, Made> made) {
         batch.plans().forEach(
                 plan -> plan.targets().forEach(target -> made.put(key(plan, target.place().index()), new Made(outcome))));
     }
 
-    private void taken(BlobPlan plan, RebuildResult result, CodingScheme scheme, Map<Key, Made> made) {
+    private void taken(BlobPlan plan, RebuildResult result, CodingScheme scheme, Map<ShardId, Made> made) {
         figures.read(result.bytesRead());
         long length = shardLength(plan, scheme);
         Map<Integer, TargetResult> byIndex = new HashMap<>();
@@ -206,7 +201,7 @@ final class Rebuilding {
         return damaged;
     }
 
-    private static Key key(BlobPlan plan, int index) { return new Key(plan.blob().row().pg(), plan.blob().row().blob(), index); }
+    private static ShardId key(BlobPlan plan, int index) { return new ShardId(plan.blob().row().pg(), plan.blob().row().blob(), index); }
 
     private static boolean targetsFault(Reason reason) {
         return switch (reason) {
