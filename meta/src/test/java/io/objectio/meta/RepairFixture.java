@@ -119,6 +119,15 @@ final class RepairFixture implements AutoCloseable {
         return blob;
     }
 
+    /** The shards of these indexes are gone from their disks. */
+    void lose(BlobId blob, int... indexes) throws Exception {
+        PgRow pg = group();
+        for (int index : indexes) {
+            submit(new Mutation.ShardsLost(pg.slots().get(index).current(), Incarnation.of(1, 1),
+                    List.of(new ShardId(pg.id(), blob, index))));
+        }
+    }
+
     void submit(Mutation mutation) throws Exception { nodes.submit(node.address(), SessionId.NONE, 0, mutation); }
 
     MetaResponse ask(MetaRequest request) throws Exception { return (MetaResponse) nodes.ask(node.address(), request); }

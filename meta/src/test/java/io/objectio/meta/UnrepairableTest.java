@@ -87,16 +87,12 @@ class UnrepairableTest {
     @DisplayName("the list of what is lost has every object by its name, in pages of any size")
     void listsEachLostObjectByName() throws Exception {
         try (RepairFixture store = new RepairFixture(directory)) {
-            PgRow pg = store.group();
             BucketId bucket = store.createBucket(1, "photos");
             List<String> names = new ArrayList<>();
             for (int i = 0; i < 7; i++) {
                 BlobId blob = store.putObject(bucket, "lost" + i, 2 + i);
                 names.add("photos/lost" + i);
-                for (int index = 3; index < 6; index++) {
-                    store.submit(new Mutation.ShardsLost(pg.slots().get(index).current(), Incarnation.of(1, 1),
-                            List.of(new ShardId(pg.id(), blob, index))));
-                }
+                store.lose(blob, 3, 4, 5);
             }
             store.putObject(bucket, "whole", 20);
             for (int page : List.of(1, 3, 7, 100)) {
@@ -138,12 +134,10 @@ class UnrepairableTest {
             assertThat(status(store).missing()).containsExactly(1L, 0L, 1L);
             assertThat(status(store).lost()).isZero();
 
-            store.submit(
-                    new Mutation.ShardsLost(pg.slots().get(1).current(), Incarnation.of(1, 1), List.of(new ShardId(pg.id(), blob, 1))));
+            store.lose(blob, 1);
             assertThat(status(store).missing()).as("a shard that is damaged and then lost is one").containsExactly(1L, 0L, 1L);
 
-            store.submit(
-                    new Mutation.ShardsLost(pg.slots().get(4).current(), Incarnation.of(1, 1), List.of(new ShardId(pg.id(), blob, 4))));
+            store.lose(blob, 4);
             assertThat(status(store).missing()).containsExactly(1L, 0L, 0L);
             assertThat(status(store).lost()).isEqualTo(1);
             assertThat(status(store).queue()).isZero();

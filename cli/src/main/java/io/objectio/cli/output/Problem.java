@@ -47,7 +47,7 @@ record Problem(boolean urgent, String what, String next) {
         return status.lost() == 0
                 ? Optional.empty()
                 : Optional.of(new Problem(true, "Too few shards are left to read " + Units.counted(status.lost(), "object") + ".",
-                        "bring disks and OSDs back that are away, before anything else; objectio-cli repair list --state unrepairable"));
+                        "bring disks and OSDs back that are away, before anything else; which objects: objectio-cli repair lost"));
     }
 
     private static Optional<Problem> writes(ClusterStatus status) {

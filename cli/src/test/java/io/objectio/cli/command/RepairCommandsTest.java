@@ -21,6 +21,7 @@ import io.objectio.protocol.meta.MetaResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -125,6 +126,36 @@ class RepairCommandsTest {
         assertThat(console.out).contains("UNREPAIRABLE  blob").contains("photos/cat.jpg");
         assertThat(console.ask("repair", "list", "--state", "broken")).isEqualTo(2);
         assertThat(console.err).contains("queued, active, waiting, unrepairable");
+    }
+
+    @Test
+    @DisplayName("repair lost goes past pages that have nothing, ends with 9, and shows no control character of a key")
+    void repairLost() {
+        console.store.answer(new AdminRequest.ListLostObjects(""), lostPage("photos/a", "a"))
+                .answer(new AdminRequest.ListLostObjects("photos/a"), lostPage("photos/b"))
+                .answer(new AdminRequest.ListLostObjects("photos/b"), lostPage("", "c\u001b[2J\n"));
+
+        assertThat(console.ask("repair", "lost", "--limit", "2")).isEqualTo(9);
+        assertThat(console.out.lines()).containsExactly("SIZE      LOST      OBJECT", "900B      400B      photos/a",
+                "900B      400B      photos/c\\x1b[2J\\x0a");
+        assertThat(console.ask("repair", "lost", "--limit", "1")).isEqualTo(9);
+        assertThat(console.out).endsWith("photos/a\n... and more: --limit 0 shows all\n");
+        assertThat(console.ask("repair", "lost", "--limit", "0", "-o", "json")).isEqualTo(9);
+        assertThat(console.out).contains("repair.lost/v1", "\"more\" : false", "\"lost_bytes\" : 400", "c\\u001B[2J\\n");
+    }
+
+    @Test
+    void repairLostOfAWholeStore() {
+        console.store.answer(new AdminRequest.ListLostObjects(""), lostPage(""));
+
+        assertThat(console.ask("repair", "lost")).isZero();
+        assertThat(console.out).isEqualTo("No object is known to have too few shards.\n");
+    }
+
+    private static AdminResponse.LostObjectsAre lostPage(String after, String... keys) {
+        return new AdminResponse.LostObjectsAre(Stream.of(keys).map(key -> new AdminResponse.LostObject("photos", key, 900, 400)).toList(),
+                1, 3,
+                after);
     }
 
     @Test

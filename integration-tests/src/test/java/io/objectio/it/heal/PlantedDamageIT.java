@@ -40,7 +40,7 @@ class PlantedDamageIT {
     Path folder;
 
     @Test
-    @DisplayName("S67, S81: verify --full names each of them and ends with 8; two are mended unasked; object repair mends further ones and says how")
+    @DisplayName("S30, S67, S81: verify --full names each of them and ends with 8; two are mended unasked; object repair mends further ones and says how; three are a loss")
     void theRecountFindsWhatWasPlanted() throws Exception {
         Path data = folder.resolve("data");
         ClusterId cluster;
@@ -83,7 +83,29 @@ class PlantedDamageIT {
                     .endsWith("Object recoverable: YES (6 healthy shards available)\n");
             assertThat(client.getObjectAsBytes(request -> request.bucket("planted").key("large")).asByteArrayUnsafe())
                     .isEqualTo(Deterministic.bytes("large", LARGE));
+
+            threeRottenShardsAreALoss(store, client, holders.subList(0, 3).stream().map(disk -> largeFiles(disk).getFirst()).toList());
         }
+    }
+
+    /** S30: to every command, for the object and its copy, and no longer than the bytes are wrong. */
+    private static void threeRottenShardsAreALoss(StandaloneProcess store, S3Client client, List<Path> files) throws Exception {
+        client.copyObject(
+                request -> request.sourceBucket("planted").sourceKey("large").destinationBucket("planted").destinationKey("copy"));
+        for (Path file : files) {
+            flipAByte(file);
+        }
+        assertThat(OperatorCli.run(store, "verify", "--full").exitCode()).isEqualTo(9);
+        await().atMost(SOON).until(() -> OperatorCli.run(store, "repair", "status").exitCode() == 9);
+        assertThat(OperatorCli.run(store, "cluster", "status").exitCode()).isEqualTo(9);
+        assertThat(new StoreNumbers(store).metrics("objectio_blobs")).containsPattern("missing=\"unrepairable\"} [1-9]");
+        assertThat(OperatorCli.run(store, "repair", "lost").out()).contains(" planted/copy\n", " planted/large\n");
+
+        for (Path file : files) {
+            flipAByte(file);
+        }
+        assertThat(OperatorCli.run(store, "verify", "--full", "-o", "json").out()).contains("\"corrupt\" : 0,");
+        await().atMost(SOON).until(() -> OperatorCli.run(store, "cluster", "status").exitCode() == 0);
     }
 
     @Test

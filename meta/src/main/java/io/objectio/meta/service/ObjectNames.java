@@ -137,7 +137,7 @@ final class ObjectNames {
         MetaResponse found = reader.answer(
                 new MetaRequest.Lookup(owner.bucket().get(), owner.key().get(), Optional.of(MetaRequest.ByteRange.ALL)));
         return found instanceof MetaResponse.ObjectFound object
-                && RepairPasses.blobs(reader, object).stream().anyMatch(row -> row.blob().equals(blob))
+                && WholeObject.of(reader, object).blobs().stream().anyMatch(row -> row.blob().equals(blob))
                         ? Optional.of(bucket.get() + "/" + owner.key().get().text())
                         : Optional.empty();
     }

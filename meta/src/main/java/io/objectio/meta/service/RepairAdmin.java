@@ -59,6 +59,7 @@ final class RepairAdmin {
         return switch (request) {
             case AdminRequest.GetRepairStatus _ -> reads.view(this::status).join();
             case AdminRequest.ListRepairs(var state, var after, var limit) -> list.page(state, after, limit);
+            case AdminRequest.ListLostObjects(var after) -> reads.view(reader -> LostObjects.page(reader, cache.map(reader), after)).join();
             case AdminRequest.RepairControl(var action, var bytesPerSecond) -> control(action, bytesPerSecond);
             case AdminRequest.StartRepair(var scope) -> start(scope);
             case AdminRequest.RepairObject(var bucket, var key) -> object(bucket, key);
@@ -245,7 +246,7 @@ final class RepairAdmin {
         MetaResponse looked = reader
                 .answer(new MetaRequest.Lookup(bucket.id(), new ObjectKey(key), Optional.of(MetaRequest.ByteRange.ALL)));
         return looked instanceof MetaResponse.ObjectFound object
-                ? new Found(RepairPasses.blobs(reader, object), cache.map(reader))
+                ? new Found(WholeObject.of(reader, object).blobs(), cache.map(reader))
                 : looked;
     }
 

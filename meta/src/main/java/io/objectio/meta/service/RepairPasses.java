@@ -59,20 +59,6 @@ final class RepairPasses {
         };
     }
 
-    /** All blobs of an object, from its extents. */
-    static List<BlobRow> blobs(MetaReader reader, MetaResponse.ObjectFound found) {
-        List<BlobRow> blobs = new ArrayList<>(found.blobs());
-        long next = found.extents().isEmpty() ? 0 : found.extents().getLast().end();
-        boolean more = found.more();
-        while (more && reader.answer(new MetaRequest.GetExtents(found.version().instance(), next,
-                Long.MAX_VALUE)) instanceof MetaResponse.Extents(var extents, var further, var again)) {
-            further.stream().filter(row -> blobs.stream().noneMatch(known -> known.blob().equals(row.blob()))).forEach(blobs::add);
-            more = again && !extents.isEmpty();
-            next = extents.isEmpty() ? next : extents.getLast().end();
-        }
-        return blobs;
-    }
-
     static CheckedBlob whole(ClusterMap map, BlobRow row) {
         return new CheckedBlob(row.pg(), row.blob(),
                 IntStream.range(0, map.pg(row.pg()).map(pg -> pg.slots().size()).orElse(0)).boxed().toList());
@@ -95,7 +81,7 @@ final class RepairPasses {
             last = object.key();
             if (reader.answer(new MetaRequest.Lookup(bucket.id(), new ObjectKey(object.key()),
                     Optional.of(MetaRequest.ByteRange.ALL))) instanceof MetaResponse.ObjectFound found) {
-                blobs(reader, found).forEach(row -> blobs.add(whole(map, row)));
+                WholeObject.of(reader, found).blobs().forEach(row -> blobs.add(whole(map, row)));
             }
         }
         return new Slice(blobs, "k:" + last, page.next().isEmpty());

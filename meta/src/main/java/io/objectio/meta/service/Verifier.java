@@ -34,6 +34,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import io.objectio.meta.command.Command.DamagedShard;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -97,21 +100,10 @@ final class Verifier {
         }
         MetaResponse looked = reader
                 .answer(new MetaRequest.Lookup(bucket.id(), new ObjectKey(key), Optional.of(MetaRequest.ByteRange.ALL)));
-        if (!(looked instanceof MetaResponse.ObjectFound(var version, var extents, var firstBlobs, var more))) {
-            return new ObjectRows.Refused(looked);
-        }
-        Map<BlobId, BlobRow> blobs = new LinkedHashMap<>();
-        extents.forEach(extent -> firstBlobs.stream().filter(blob -> blob.blob().equals(extent.blob()))
-                .forEach(blob -> blobs.put(blob.blob(), blob)));
-        long next = extents.isEmpty() ? 0 : extents.getLast().end();
-        boolean unfinished = more;
-        while (unfinished && reader.answer(new MetaRequest.GetExtents(version.instance(), next,
-                Long.MAX_VALUE)) instanceof MetaResponse.Extents(var furtherExtents, var furtherBlobs, var again)) {
-            furtherBlobs.forEach(blob -> blobs.putIfAbsent(blob.blob(), blob));
-            unfinished = again && !furtherExtents.isEmpty();
-            next = furtherExtents.isEmpty() ? next : furtherExtents.getLast().end();
-        }
-        return new ObjectRows.Rows(bucketName, key, version.head().size(), cache.map(reader), List.copyOf(blobs.values()));
+        return looked instanceof MetaResponse.ObjectFound found
+                ? new ObjectRows.Rows(bucketName, key, found.version().head().size(), cache.map(reader),
+                        WholeObject.of(reader, found).blobs())
+                : new ObjectRows.Refused(looked);
     }
 
     private Message checkObject(ObjectRows.Rows rows) {
@@ -143,12 +135,13 @@ final class Verifier {
         return blobPage(cursor);
     }
 
-    private record BlobPage(ClusterMap map, List<BlobRow> blobs, long total) {}
+    private record BlobPage(ClusterMap map, List<BlobRow> blobs, long total, Set<ShardId> givenUp) {}
 
     private Message blobPage(String cursor) {
         Optional<MetaReader.BlobCursor> after = cursor.isEmpty() ? Optional.empty() : Optional.of(blobCursor(cursor));
         BlobPage page = reads.view(reader -> new BlobPage(cache.map(reader), bounded(reader.blobs(after, MAX_PAGE_BLOBS)),
-                reader.counts().groups().values().stream().mapToLong(load -> load.blobs()).sum())).join();
+                reader.counts().groups().values().stream().mapToLong(load -> load.blobs()).sum(),
+                reader.damagedShards(Integer.MAX_VALUE).stream().map(DamagedShard::shard).collect(Collectors.toSet()))).join();
         if (page.blobs().isEmpty()) {
             Optional<DiskId> first = page.map().disks().stream().map(DiskRow::id).min(Comparator.naturalOrder());
             return new AdminResponse.VerifiedPage(first.map(disk -> "i:" + disk + ":").orElse(""), first.isEmpty(), page.total(), 0, 0, 0,
@@ -162,6 +155,10 @@ final class Verifier {
         for (Expected shard : expected) {
             Found what = found.getOrDefault(shard.shard(), new Found(ShardHealth.UNREACHABLE, 0, "no answer"));
             tally.count(shard, what, page.map());
+            if (what.health() == ShardHealth.OK && page.givenUp().contains(shard.shard())) {
+                // It was a cable, or somebody has put the file back: it counts again when repair has seen that too.
+                tally.doubt(shard, Finding.Kind.CORRUPT);
+            }
             good.merge(shard.shard().blob(), what.health() == ShardHealth.OK ? 1 : 0, Integer::sum);
         }
         desk.findings(tally.findings);
@@ -217,7 +214,7 @@ final class Verifier {
             }
         }
 
-        private void doubt(Expected shard, Finding.Kind kind) {
+        void doubt(Expected shard, Finding.Kind kind) {
             shard.disk().ifPresent(disk -> findings.add(new Finding(shard.shard(), disk, kind)));
         }
     }

@@ -1,6 +1,7 @@
 package io.objectio.meta.state;
 
 import io.objectio.meta.command.Command.DamagedShard;
+import io.objectio.common.id.BlobId;
 import java.util.List;
 
 /**
@@ -12,11 +13,13 @@ import java.util.List;
  * @param m      how many it can spare
  * @param owners objects that have bytes in it
  */
-public record DamagedBlob(List<DamagedShard> shards, int gone, int bad, int m, int owners) {
+public record DamagedBlob(BlobId blob, List<DamagedShard> shards, int gone, int bad, int m, int owners) {
     public DamagedBlob { shards = List.copyOf(shards); }
+
+    boolean lost() { return bad > m; }
 
     /** Does something damaged lie beside as many shards as it takes, of which nothing bad is known? */
     public boolean mayBeMended() {
-        return bad > gone && bad <= m;
+        return bad > gone && !lost();
     }
 }

@@ -32,7 +32,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Answers out of one view of the state: everything that is asked is seen at the same applied index. Whether that index is fresh enough is the
@@ -256,6 +258,13 @@ public final class MetaReader implements AutoCloseable {
     /** What people are told: as {@link #countsBy}, and a damaged shard that could not be made again is a missing one. */
     public Counts health(ClusterMap map) {
         return countsBy(map).with(damagedBlobs(map));
+    }
+
+    /** Tells the blobs that {@link #health} counts as lost. */
+    public Predicate<MetaResponse.BlobRow> lost(ClusterMap map) {
+        Set<BlobId> damaged = damagedBlobs(map).stream().filter(DamagedBlob::lost).map(DamagedBlob::blob).collect(Collectors.toSet());
+        return row -> damaged.contains(row.blob()) || map.pg(row.pg())
+                .filter(pg -> Integer.bitCount(Slots.of(pg, row.blob(), row.exceptions()).gone(map, pg)) > pg.scheme().m()).isPresent();
     }
 
     /** Did an operator give the disk up in its present life? */

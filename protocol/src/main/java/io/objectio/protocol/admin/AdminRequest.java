@@ -88,6 +88,9 @@ public sealed interface AdminRequest extends Message {
      */
     record ListRepairs(Optional<AdminResponse.RepairState> state, String after, int limit) implements OfRepair {}
 
+    /** The objects that have too few shards, by bucket and key. after: empty at first, then what the last answer said. Answer: LostObjectsAre. */
+    record ListLostObjects(String after) implements OfRepair {}
+
     /** Holds for all repair managers and outlives restarts. bytesPerSecond: for THROTTLE; 0 takes the limit away. Answer: RepairStatus. */
     record RepairControl(RepairAction action, long bytesPerSecond) implements OfRepair {}
 

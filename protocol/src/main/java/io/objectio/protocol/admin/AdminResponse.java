@@ -168,6 +168,19 @@ public sealed interface AdminResponse extends Message {
     }
 
     /**
+     * What was lost among some objects; a page may have none and not be the last.
+     *
+     * @param looked objects that this page went through, of total in all buckets
+     * @param after  for the next page; empty: there is none
+     */
+    record LostObjectsAre(List<LostObject> objects, long looked, long total, String after) implements OfRepair {
+        public LostObjectsAre { objects = List.copyOf(objects); }
+    }
+
+    /** lostBytes: those of its size that lie in blobs with too few shards. */
+    record LostObject(String bucket, String key, long size, long lostBytes) {}
+
+    /**
      * One thing to repair: a group's moving slots, a group's exceptions, or (UNREPAIRABLE) one blob or a damaged shard of it.
      *
      * @param what    "move", "exceptions", "check", "blob" or "shard"

@@ -116,6 +116,7 @@ final class MessageTypes {
     static final int REPAIR_CONTROL = 0x051b;
     static final int START_REPAIR = 0x051c;
     static final int REPAIR_OBJECT = 0x051d;
+    static final int LIST_LOST_OBJECTS = 0x051e;
 
     static final int GET_GC_STATUS = 0x0529;
     static final int RESUME_GC = 0x052a;
@@ -151,6 +152,7 @@ final class MessageTypes {
     static final int REPAIRS_ARE = 0x061a;
     static final int REPAIR_STARTED = 0x061b;
     static final int OBJECT_REPAIRED = 0x061c;
+    static final int LOST_OBJECTS_ARE = 0x061d;
 
     static final int GC_STATUS = 0x0629;
 

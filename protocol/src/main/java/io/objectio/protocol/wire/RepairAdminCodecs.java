@@ -23,6 +23,9 @@ import io.objectio.protocol.admin.AdminResponse.RepairStatus;
 import io.objectio.protocol.admin.AdminResponse.RepairedShard;
 import io.objectio.protocol.admin.AdminResponse.RepairsAre;
 import io.objectio.protocol.rpc.Message;
+import io.objectio.protocol.admin.AdminRequest.ListLostObjects;
+import io.objectio.protocol.admin.AdminResponse.LostObject;
+import io.objectio.protocol.admin.AdminResponse.LostObjectsAre;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +41,7 @@ final class RepairAdminCodecs {
         return switch (request) {
             case GetRepairStatus _ -> MessageTypes.GET_REPAIR_STATUS;
             case ListRepairs _ -> MessageTypes.LIST_REPAIRS;
+            case ListLostObjects _ -> MessageTypes.LIST_LOST_OBJECTS;
             case RepairControl _ -> MessageTypes.REPAIR_CONTROL;
             case StartRepair _ -> MessageTypes.START_REPAIR;
             case RepairObject _ -> MessageTypes.REPAIR_OBJECT;
@@ -48,6 +52,7 @@ final class RepairAdminCodecs {
         return switch (response) {
             case RepairStatus _ -> MessageTypes.REPAIR_STATUS;
             case RepairsAre _ -> MessageTypes.REPAIRS_ARE;
+            case LostObjectsAre _ -> MessageTypes.LOST_OBJECTS_ARE;
             case RepairStarted _ -> MessageTypes.REPAIR_STARTED;
             case ObjectRepaired _ -> MessageTypes.OBJECT_REPAIRED;
         };
@@ -58,6 +63,7 @@ final class RepairAdminCodecs {
             case GetRepairStatus() -> {
             }
             case ListRepairs(var state, var after, var limit) -> out.optional(state, Fields::putEnum).text(after).i32(limit);
+            case ListLostObjects(var after) -> out.text(after);
             case RepairControl(var action, var bytesPerSecond) -> {
                 Fields.putEnum(out, action);
                 out.i64(bytesPerSecond);
@@ -75,6 +81,7 @@ final class RepairAdminCodecs {
                 String after = in.text();
                 yield Optional.of(new ListRepairs(state, after, in.i32()));
             }
+            case MessageTypes.LIST_LOST_OBJECTS -> Optional.of(new ListLostObjects(in.text()));
             case MessageTypes.REPAIR_CONTROL -> {
                 RepairAction action = in.enumOf(RepairAction.values());
                 yield Optional.of(new RepairControl(action, in.i64()));
@@ -92,6 +99,8 @@ final class RepairAdminCodecs {
         switch (response) {
             case RepairStatus status -> putStatus(out, status);
             case RepairsAre(var repairs, var after) -> out.list(repairs, RepairAdminCodecs::putRepair).text(after);
+            case LostObjectsAre(var objects, var looked, var total, var after) ->
+                out.list(objects, RepairAdminCodecs::putLost).i64(looked).i64(total).text(after);
             case RepairStarted(var pass, var scope) -> out.i64(pass).text(scope);
             case ObjectRepaired(var bucket, var key, var k, var m, var healthy, var shards) -> out.text(bucket).text(key).u8(k).u8(m)
                     .bool(healthy).list(shards, RepairAdminCodecs::putShard);
@@ -104,6 +113,12 @@ final class RepairAdminCodecs {
             case MessageTypes.REPAIRS_ARE -> {
                 List<Repair> repairs = in.list(RepairAdminCodecs::getRepair);
                 yield Optional.of(new RepairsAre(repairs, in.text()));
+            }
+            case MessageTypes.LOST_OBJECTS_ARE -> {
+                List<LostObject> objects = in.list(RepairAdminCodecs::getLost);
+                long looked = in.i64();
+                long total = in.i64();
+                yield Optional.of(new LostObjectsAre(objects, looked, total, in.text()));
             }
             case MessageTypes.REPAIR_STARTED -> {
                 long pass = in.i64();
@@ -211,6 +226,17 @@ final class RepairAdminCodecs {
         int spares = in.i32();
         Optional<String> object = in.optional(FieldReader::text);
         return new Repair(state, what, pg, blob, objects, spares, object, in.text());
+    }
+
+    private static void putLost(FieldWriter out, LostObject object) {
+        out.text(object.bucket()).text(object.key()).i64(object.size()).i64(object.lostBytes());
+    }
+
+    private static LostObject getLost(FieldReader in) {
+        String bucket = in.text();
+        String key = in.text();
+        long size = in.i64();
+        return new LostObject(bucket, key, size, in.i64());
     }
 
     private static void putShard(FieldWriter out, RepairedShard shard) {

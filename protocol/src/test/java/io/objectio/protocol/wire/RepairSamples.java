@@ -64,6 +64,8 @@ final class RepairSamples {
                         List.of(new AdminResponse.RepairPass(3, "bucket photos", 10, 2, 1, false))),
                 new AdminResponse.RepairsAre(List.of(new AdminResponse.Repair(AdminResponse.RepairState.UNREPAIRABLE, "blob", PG,
                         Optional.of(BLOB), 1, -1, Optional.of("photos/a"), "3 good shards, 4 are needed")), "next"),
+                new AdminRequest.ListLostObjects("photos/a"),
+                new AdminResponse.LostObjectsAre(List.of(new AdminResponse.LostObject("photos", "b", 9, 4)), 2, 7, "photos/c"),
                 new AdminResponse.RepairStarted(3, "bucket photos"), new AdminResponse.ObjectRepaired("photos", "a", 4, 2, false,
                         List.of(new AdminResponse.RepairedShard(0, 2, List.of(0, 1, 3, 4), "osd1", "/srv/disk1", ""))));
     }
