@@ -155,7 +155,7 @@ class UnrepairableTest {
 
             store.restart();
             RepairTask.Check again = store.awaitTask("rm1", RepairTask.Check.class);
-            assertThat(again.blobs()).containsExactly(new RepairTask.CheckedBlob(pg.id(), damaged.blob(), List.of(1)));
+            assertThat(again.blobs()).containsExactly(new RepairTask.CheckedBlob(pg.id(), damaged.blob(), List.of(0, 1, 2, 3, 4, 5)));
             lease(store, List.of(), List.of(ended(again, damaged, pg.slots().get(1).current(), "")));
 
             await().untilAsserted(() -> assertThat(status(store).missing()).containsExactly(1L, 0L, 0L));

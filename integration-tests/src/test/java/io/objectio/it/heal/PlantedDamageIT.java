@@ -51,8 +51,7 @@ class PlantedDamageIT {
             assertThat(OperatorCli.run(store, "verify", "--full").exitCode()).isZero();
             assertThat(store.stop()).isZero();
         }
-        List<Path> holders = Stream.iterate(1, i -> i <= 8, i -> i + 1).map(i -> data.resolve("disk" + i))
-                .filter(disk -> !largeFiles(disk).isEmpty()).toList();
+        List<Path> holders = holders(data);
         assertThat(holders).as("disks with a shard of the object").hasSize(6);
         try (OfflineDisk disk = new OfflineDisk(holders.get(0), cluster)) {
             ShardId gone = disk.shards().getFirst();
@@ -106,6 +105,34 @@ class PlantedDamageIT {
         }
         assertThat(OperatorCli.run(store, "verify", "--full", "-o", "json").out()).contains("\"corrupt\" : 0,");
         await().atMost(SOON).until(() -> OperatorCli.run(store, "cluster", "status").exitCode() == 0);
+    }
+
+    @Test
+    @DisplayName("S30: rot that only the rebuild of two lost disks meets makes its object a lost one, and is mended unasked when they are back")
+    void rotBesideTwoLostDisks() throws Exception {
+        Path data = folder.resolve("data");
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
+            client.createBucket(request -> request.bucket("planted"));
+            client.putObject(request -> request.bucket("planted").key("large"), RequestBody.fromBytes(Deterministic.bytes("large", LARGE)));
+            await().atMost(SOON).until(() -> OperatorCli.run(store, "object", "verify", "planted/large").exitCode() == 0);
+            List<Path> holders = holders(data);
+            flipAByte(largeFiles(holders.getFirst()).getFirst());
+            // Both are gone before either is rebuilt.
+            assertThat(OperatorCli.run(store, "repair", "pause").exitCode()).isZero();
+            for (int i = 1; i <= 2; i++) {
+                Files.move(holders.get(i), data.resolve("pulled" + i));
+            }
+            await().atMost(SOON).until(() -> OperatorCli.run(store, "repair", "status").out().contains("2 missing: 1"));
+            assertThat(OperatorCli.run(store, "repair", "resume").exitCode()).isZero();
+
+            await().atMost(SOON).until(() -> OperatorCli.run(store, "repair", "lost").out().endsWith(" planted/large\n"));
+
+            for (int i = 1; i <= 2; i++) {
+                Files.move(data.resolve("pulled" + i), holders.get(i));
+            }
+            await().atMost(SOON).until(() -> OperatorCli.run(store, "object", "verify", "planted/large").exitCode() == 0);
+            RepairFigures.awaitWhole(store, SOON);
+        }
     }
 
     @Test
@@ -183,6 +210,11 @@ class PlantedDamageIT {
     private static String row(StandaloneProcess store, String osd, Path disk) {
         return OperatorCli.run(store, "osd", "disk-status", osd).out().lines().filter(line -> line.startsWith(disk + " ")).findFirst()
                 .orElse("");
+    }
+
+    private static List<Path> holders(Path data) {
+        return Stream.iterate(1, i -> i <= 8, i -> i + 1).map(i -> data.resolve("disk" + i)).filter(disk -> !largeFiles(disk).isEmpty())
+                .toList();
     }
 
     private static List<Path> largeFiles(Path disk) { return Trees.files(disk.resolve("large")); }

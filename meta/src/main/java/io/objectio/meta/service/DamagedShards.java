@@ -26,7 +26,10 @@ final class DamagedShards {
     private Set<DamagedBlob> tried = Set.of();
     private OptionalLong lookedAt = OptionalLong.empty();
 
-    /** Those whose blobs have enough other shards by now, as a disk is back or one was mended: once, until something else becomes of the blob. */
+    /**
+     * All shards of the blobs that seem to have enough good ones: a disk is back, or more is damaged than is known. Once, until something else becomes of the
+     * blob.
+     */
     List<ShardId> toTryAgain(MetaReader reader, ClusterMap map, long now) {
         if (lookedAt.isPresent() && now - lookedAt.getAsLong() < LOOK_AGAIN_NANOS) {
             return List.of();
@@ -35,8 +38,7 @@ final class DamagedShards {
         List<DamagedBlob> hopeful = reader.damagedBlobs(map).stream().filter(DamagedBlob::mayBeMended).toList();
         Set<DamagedBlob> before = tried;
         tried = Set.copyOf(hopeful);
-        return hopeful.stream().filter(blob -> !before.contains(blob)).flatMap(blob -> blob.shards().stream()).map(DamagedShard::shard)
-                .toList();
+        return hopeful.stream().filter(blob -> !before.contains(blob)).flatMap(DamagedBlob::allShards).toList();
     }
 
     /** What was to be tried is forgotten. */

@@ -77,8 +77,10 @@ final class RepairAdmin {
         long waiting = map.pgs().stream().flatMap(pg -> pg.slots().stream())
                 .filter(slot -> !slot.moving() && !map.readable(slot.current())).count();
         long queue = RepairDesk.queue(counts);
-        return new AdminResponse.RepairStatus(settings.paused(), settings.bytesPerSecond(), queue, view.inFlight(), view.completed(),
-                view.etaSeconds(), reason(reader, map, settings, view, waiting), counts.missing(), counts.lost(), moving,
+        return new AdminResponse.RepairStatus(settings.paused(), settings.bytesPerSecond(), queue, Math.min(queue, view.inFlight()),
+                view.completed(),
+                view.etaSeconds().filter(_ -> queue > 0), reason(reader, map, settings, view, waiting), counts.missing(), counts.lost(),
+                moving,
                 (int) waiting,
                 misplaced(reader, map, counts),
                 view.findings(), view.workers(), view.speed().bytes(), view.speed().shards(), rates(map, view),

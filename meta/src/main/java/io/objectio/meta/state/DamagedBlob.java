@@ -1,8 +1,13 @@
 package io.objectio.meta.state;
 
-import io.objectio.meta.command.Command.DamagedShard;
 import io.objectio.common.id.BlobId;
+import io.objectio.common.id.PgId;
+import io.objectio.common.id.ShardId;
+import io.objectio.meta.command.Command.DamagedShard;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import io.objectio.common.id.CodingScheme;
 
 /**
  * A blob with shards that could not be made again, as the disks are now.
@@ -10,16 +15,23 @@ import java.util.List;
  * @param shards those that have not come to another disk since
  * @param gone   how many shards are not there at all, as the counts of the state have it
  * @param bad    how many are not there or damaged
- * @param m      how many it can spare
  * @param owners objects that have bytes in it
  */
-public record DamagedBlob(BlobId blob, List<DamagedShard> shards, int gone, int bad, int m, int owners) {
+public record DamagedBlob(PgId pg, BlobId blob, CodingScheme scheme, List<DamagedShard> shards, int gone, int bad, int owners) {
     public DamagedBlob { shards = List.copyOf(shards); }
 
-    boolean lost() { return bad > m; }
+    /** How many shards it can spare. */
+    public int m() { return scheme.m(); }
+
+    boolean lost() { return bad > m(); }
 
     /** Does something damaged lie beside as many shards as it takes, of which nothing bad is known? */
     public boolean mayBeMended() {
         return bad > gone && !lost();
+    }
+
+    /** The good ones too. */
+    public Stream<ShardId> allShards() {
+        return IntStream.range(0, scheme.shardCount()).mapToObj(index -> new ShardId(pg, blob, index));
     }
 }

@@ -68,7 +68,7 @@ final class DamagedCatalog {
             List<DamagedShard> shards = listed.stream().filter(one -> (gone >>> one.shard().index() & 1) != 0
                     || one.disk().map(slots.home(pg, one.shard().index())::equals).orElse(true)).toList();
             int bad = shards.stream().mapToInt(one -> 1 << one.shard().index()).reduce(gone, (one, other) -> one | other);
-            return new DamagedBlob(blob, shards, Integer.bitCount(gone), Integer.bitCount(bad), pg.scheme().m(),
+            return new DamagedBlob(pg.id(), blob, pg.scheme(), shards, Integer.bitCount(gone), Integer.bitCount(bad),
                     BlobOwners.known(rows, blob, record));
         }));
     }

@@ -54,7 +54,7 @@ public final class RepairReport {
      * @param sources indexes that it was rebuilt from; itself alone where it was copied; empty where it was good
      * @param disk    where it is now, if it is anywhere
      * @param problem why it is not good; empty: it is
-     * @param lasting it is not good and cannot be made good from what is there: no disk that is away would help
+     * @param lasting it is not good and cannot be made good from what is there: it was read and is damaged, or no disk that is away would help
      */
     public record Shard(PgId pg, BlobId blob, int index, List<Integer> sources, Optional<DiskId> disk, String problem, boolean lasting) {
         public Shard {

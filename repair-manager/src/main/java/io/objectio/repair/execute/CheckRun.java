@@ -99,6 +99,8 @@ final class CheckRun implements TaskRun {
         }
         Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(plans, rows.group().scheme(), task.spares() <= 0);
         Placing.tell(tools.meta(), map, plans, made, rows.losses());
+        // Not of those that failed: the checks of two damaged shards would call for each other for ever.
+        Placing.reportDamaged(tools.meta(), made.values().stream().filter(one -> one.outcome() instanceof Outcome.Durable).toList());
         for (BlobPlan plan : plans) {
             Optional.ofNullable(asked.get(plan.blob().row().blob())).ifPresent(blob -> tell(plan, blob, seen, made));
         }
@@ -182,7 +184,7 @@ final class CheckRun implements TaskRun {
                     case Outcome.Unrepairable(var why, var passing) -> {
                         tools.figures().unrepairable();
                         cause = passing ? why : cause;
-                        yield why;
+                        yield what.state() == State.DAMAGED ? what.detail() + "; " + why : why;
                     }
                     case Outcome.NotNow(var why) -> {
                         cause = why;
@@ -192,7 +194,7 @@ final class CheckRun implements TaskRun {
                 rebuilt += problem.isEmpty() ? 1 : 0;
                 report.add(new RepairReport.Shard(asked.pg(), asked.blob(), index, one == null ? List.of() : one.sources().get(),
                         Optional.of(target.get().place().disk()), problem,
-                        outcome instanceof Outcome.Unrepairable(var _, var passing) && !passing));
+                        outcome instanceof Outcome.Unrepairable(var _, var passing) && (!passing || what.state() == State.DAMAGED)));
             } else {
                 Optional<String> stuck = plan.stuck().stream().filter(one -> one.index() == index).map(BlobPlan.Stuck::why).findFirst();
                 String problem = stuck.orElse(what.state() == State.GOOD ? "" : what.detail());

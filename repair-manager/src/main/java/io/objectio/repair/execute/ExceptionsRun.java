@@ -76,6 +76,7 @@ final class ExceptionsRun implements TaskRun {
         List<BlobPlan> plans = page.blobs().stream().map((RepairBlob blob) -> planner.plan(blob, Set.of(), false)).toList();
         Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(plans, page.group().scheme(), task.spares() <= 0);
         Set<ShardId> taken = Placing.tell(tools.meta(), map, plans, made, page.losses());
+        Placing.reportDamaged(tools.meta(), made.values());
         told += taken.size();
         for (BlobPlan plan : plans) {
             plan.stuck().forEach(stuck -> cause = stuck.why());

@@ -127,6 +127,7 @@ final class MoveRun implements TaskRun {
             throws OutOfReachException, InterruptedException {
         PgRow group = page.group();
         Placing.tell(tools.meta(), map, plans, made, page.losses());
+        Placing.reportDamaged(tools.meta(), made.values());
         boolean advanced = false;
         Set<BlobId> told = new HashSet<>();
         for (int index = 0; index < group.slots().size(); index++) {

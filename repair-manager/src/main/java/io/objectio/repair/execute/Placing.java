@@ -9,6 +9,7 @@ import io.objectio.repair.plan.BlobPlan;
 import io.objectio.repair.plan.BlobPlan.Purpose;
 import io.objectio.repair.plan.Outcome;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +50,11 @@ final class Placing {
         if (!refused.isEmpty()) {
             log.info("placed shards not taken over count={} first={}", refused.size(), refused.getFirst());
         }
-        meta.report(made.values().stream().flatMap(one -> one.damaged().stream()).distinct().toList());
         return taken;
+    }
+
+    static void reportDamaged(MetaDoor meta, Collection<Rebuilding.Made> made) throws OutOfReachException, InterruptedException {
+        meta.report(made.stream().flatMap(one -> one.damaged().stream()).distinct().toList());
     }
 
     private static Optional<Mutation.ShardPlaced> placed(ClusterMap map, BlobPlan plan, BlobPlan.Target target, long lossesSeen) {

@@ -36,10 +36,8 @@ final class Rebuilding {
     private static final Duration LIMITED_CALL = Duration.ofMillis(250);
 
     /**
-     * Both are empty where it was there already or was not made.
-     *
-     * @param sources works out the indexes that it was made from, which only a check asks for
-     * @param damaged sources that it had to be made without
+     * @param sources works out the indexes that it was made from, which only a check asks for; none where it was there already or was not made
+     * @param damaged sources that were found so, whether or not the others were enough
      */
     record Made(Outcome outcome, Supplier<List<Integer>> sources, List<Finding> damaged) {
         Made(Outcome outcome) { this(outcome, List::of, List.of()); }
@@ -181,7 +179,7 @@ final class Rebuilding {
                     gate.succeeded(place.disk());
                     yield new Made(new Outcome.Durable());
                 }
-                case TargetResult.Failed failed -> new Made(outcome(plan, failed, result.faults()));
+                case TargetResult.Failed failed -> new Made(outcome(plan, failed, result.faults()), List::of, damaged(result));
             };
             if (one.outcome() instanceof Outcome.NotNow(var why) && what instanceof TargetResult.Failed(var _, var disk, var reason, var _)
                     && targetsFault(reason)) {
