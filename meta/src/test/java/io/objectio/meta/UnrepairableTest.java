@@ -142,6 +142,9 @@ class UnrepairableTest {
             assertThat(status(store).lost()).isEqualTo(1);
             assertThat(status(store).queue()).isZero();
             assertThat(((AdminResponse.ClusterStatus) store.ask(new AdminRequest.GetClusterStatus())).lost()).isEqualTo(1);
+
+            store.submit(new Mutation.ShardPlaced(new ShardId(pg.id(), blob, 1), pg.slots().get(1).current(), Incarnation.of(1, 1), 100));
+            assertThat(status(store).missing()).as("made anew where it was damaged, it is good").containsExactly(1L, 0L, 1L);
         }
     }
 

@@ -27,18 +27,18 @@ final class DamagedShards {
     private OptionalLong lookedAt = OptionalLong.empty();
 
     /**
-     * All shards of the blobs that seem to have enough good ones: a disk is back, or more is damaged than is known. Once, until something else becomes of the
-     * blob.
+     * All shards of the listed blobs of which something has changed, once: a disk that is back may have what was lacking, and where one shard could not be
+     * made, more are damaged than is known.
      */
     List<ShardId> toTryAgain(MetaReader reader, ClusterMap map, long now) {
         if (lookedAt.isPresent() && now - lookedAt.getAsLong() < LOOK_AGAIN_NANOS) {
             return List.of();
         }
         lookedAt = OptionalLong.of(now);
-        List<DamagedBlob> hopeful = reader.damagedBlobs(map).stream().filter(DamagedBlob::mayBeMended).toList();
+        List<DamagedBlob> listed = reader.damagedBlobs(map).stream().filter(DamagedBlob::worthReading).toList();
         Set<DamagedBlob> before = tried;
-        tried = Set.copyOf(hopeful);
-        return hopeful.stream().filter(blob -> !before.contains(blob)).flatMap(DamagedBlob::allShards).toList();
+        tried = Set.copyOf(listed);
+        return listed.stream().filter(blob -> !before.contains(blob)).flatMap(DamagedBlob::allShards).toList();
     }
 
     /** What was to be tried is forgotten. */

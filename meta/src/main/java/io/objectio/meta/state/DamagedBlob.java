@@ -25,10 +25,8 @@ public record DamagedBlob(PgId pg, BlobId blob, CodingScheme scheme, List<Damage
 
     boolean lost() { return bad > m(); }
 
-    /** Does something damaged lie beside as many shards as it takes, of which nothing bad is known? */
-    public boolean mayBeMended() {
-        return bad > gone && !lost();
-    }
+    /** Is a damaged one there, among as many as it takes? */
+    public boolean worthReading() { return bad > gone && gone <= m(); }
 
     /** The good ones too. */
     public Stream<ShardId> allShards() {

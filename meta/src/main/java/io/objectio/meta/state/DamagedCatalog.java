@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Damaged shards that nobody can make again, for people to see. They go with their blob, or when somebody found them good.
+ * Damaged shards that nobody can make again, for people to see. They go with their blob, or when somebody found them good or has placed them anew.
  *
  * <pre>{@code group | 87 | PG 8 | blob 16 | slot 1 : disk known 1 | disk 16 | problem text}</pre>
  */
@@ -71,6 +71,12 @@ final class DamagedCatalog {
             return new DamagedBlob(pg.id(), blob, pg.scheme(), shards, Integer.bitCount(gone), Integer.bitCount(bad),
                     BlobOwners.known(rows, blob, record));
         }));
+    }
+
+    static void madeAnew(RowBatch rows, ShardId shard) {
+        if (has(rows, shard)) {
+            rows.delete(Family.TASKS, key(shard));
+        }
     }
 
     static void forget(RowBatch rows, PgId pg, BlobId blob) {

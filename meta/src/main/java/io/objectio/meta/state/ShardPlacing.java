@@ -80,6 +80,7 @@ final class ShardPlacing {
     private static void taken(Step step, ShardPlaced command) {
         LostCatalog.found(step.rows(), command.shard(), command.disk(), command.incarnation());
         CondemnedCatalog.wanted(step.rows(), command.shard(), command.disk());
+        DamagedCatalog.madeAnew(step.rows(), command.shard());
     }
 
     /** Each shard's row names the place that is left, or MISSING. Also what nothing has there is remembered: somebody may be about to say so. */
