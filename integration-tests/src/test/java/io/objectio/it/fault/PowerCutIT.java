@@ -67,6 +67,7 @@ class PowerCutIT {
 
     /** Nothing aligned to 4 KiB can be written past the page cache there. */
     @Test
+    @Tag("long")
     void disksWithBlocksLargerThanAPageServe() throws Exception {
         fileSystem = CutDisks.FileSystem.EXT4_LARGE_BLOCKS;
         cuts(1, 0, seed());
