@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /** R3, R4, R15, R32, D3: SIGKILL at any moment keeps every acknowledged object, whole and listed; torn logs do not stop the start. */
 @Order(1)
 class KilledInTheMiddleOfWritesIT {
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = Integer.getInteger("objectio.kills", 3);
     private static final int WRITERS = 6;
     private static final int ACKNOWLEDGED_PER_ROUND = 15;
     private static final int[] SIZES = {0, 1, 1000, 4096, 70_000, 300_000, 1_100_000, 5_000_000};

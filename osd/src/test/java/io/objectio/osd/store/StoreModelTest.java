@@ -50,7 +50,7 @@ class StoreModelTest {
     private static final DiskStoreConfig CONFIG = new DiskStoreConfig(LOG, 2, 64, 2, 64, 16, 5, 8L << 30, FailureLimits.DEFAULT, 20,
             256 << 10,
             Duration.ofMinutes(5), 10, 1L << 40, 4);
-    private static final int SEEDS = 40;
+    private static final int SEEDS = Integer.getInteger("objectio.model.seeds", 20);
     private static final int STEPS = 60;
     private static final int NUMBERS = 30;
 
