@@ -83,8 +83,21 @@ class PlantedDamageIT {
             assertThat(client.getObjectAsBytes(request -> request.bucket("planted").key("large")).asByteArrayUnsafe())
                     .isEqualTo(Deterministic.bytes("large", LARGE));
 
+            rotInDifferentPlacesIsMended(store, client, holders.subList(1, 4));
             threeRottenShardsAreALoss(store, client, holders.subList(0, 3).stream().map(disk -> largeFiles(disk).getFirst()).toList());
         }
+    }
+
+    /** D20: no shard of the three is good as a whole, but each 64 KiB have five good ones. */
+    private static void rotInDifferentPlacesIsMended(StandaloneProcess store, S3Client client, List<Path> disks) throws Exception {
+        for (int i = 0; i < disks.size(); i++) {
+            flipAByte(largeFiles(disks.get(i)).getFirst(), 70_000 * i);
+        }
+        OperatorCli.Result repair = OperatorCli.run(store, "object", "repair", "planted/large");
+        assertThat(repair.out()).as(repair.err()).contains(" from shards [1,2,3,4,5,6]").endsWith("Object now healthy\n");
+        assertThat(OperatorCli.run(store, "object", "verify", "planted/large").out()).endsWith("(6 healthy shards available)\n");
+        assertThat(client.getObjectAsBytes(request -> request.bucket("planted").key("large")).asByteArrayUnsafe())
+                .isEqualTo(Deterministic.bytes("large", LARGE));
     }
 
     /** S30: to every command, for the object and its copy, and no longer than the bytes are wrong. */
@@ -219,12 +232,14 @@ class PlantedDamageIT {
 
     private static List<Path> largeFiles(Path disk) { return Trees.files(disk.resolve("large")); }
 
-    private static void flipAByte(Path file) throws Exception {
+    private static void flipAByte(Path file) throws Exception { flipAByte(file, 70_000); }
+
+    private static void flipAByte(Path file, long at) throws Exception {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer one = ByteBuffer.allocate(1);
-            channel.read(one, 70_000);
+            channel.read(one, at);
             one.put(0, (byte) (one.get(0) ^ 4)).rewind();
-            channel.write(one, 70_000);
+            channel.write(one, at);
         }
     }
 }

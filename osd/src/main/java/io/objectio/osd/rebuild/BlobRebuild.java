@@ -15,18 +15,14 @@ import io.objectio.protocol.osd.OsdResponse.Reason;
 import io.objectio.protocol.osd.RebuildBlob;
 import io.objectio.protocol.osd.RebuildBlob.Place;
 import io.objectio.protocol.osd.RebuildResult;
-import io.objectio.protocol.osd.RebuildResult.Kind;
 import io.objectio.protocol.osd.RebuildResult.TargetResult;
-import io.objectio.protocol.rpc.Message;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * 1 look at each target       good there: done; other bytes: refused; damaged: remembered
  * 2 for each piece            read a copy or k survivors (the next piece meanwhile), decode, append
+ *                             too few: again from the start, granule by granule, with the good parts of damaged shards
  * 3 the CRC of the commit     differs: again from the start, without sources whose own CRC is not the commit's, and each granule is checked
  * 4 damaged ones put aside    only now that the good bytes are proven; then the new ones made durable
  * </pre>
@@ -50,15 +47,6 @@ final class BlobRebuild {
     static final int PIECE_BYTES = OsdRequest.MAX_READ_BYTES;
     private static final Logger log = LoggerFactory.getLogger(BlobRebuild.class);
 
-    /** A piece that was asked for. */
-    private record Asked(Place place, CompletableFuture<Message> call) {}
-
-    /** How far a source was read, and the CRC of that. */
-    private static final class Read {
-        private final CrcSum crc = new CrcSum();
-        private long bytes;
-    }
-
     private final RebuildBlob blob;
     private final List<ShardTarget> targets;
     private final long shardLength;
@@ -66,13 +54,10 @@ final class BlobRebuild {
     private final RebuildMemory.Lease memory;
     private final Calls calls;
     private final Sources sources;
+    private final SourceReads reads;
     private final Map<Place, TargetResult> results = new HashMap<>();
     private final Map<ShardTarget, ShardTarget.Found> open = new LinkedHashMap<>();
-    private final Map<Place, Read> reads = new HashMap<>();
     private Map<ShardTarget, CrcSum> made = Map.of();
-    /** Whether sources' granules are checked: only to find out who is to blame, as each wrong byte changes what is made (docs/decisions/0015). */
-    private boolean suspicious;
-    private long bytesRead;
     private long bytesWritten;
 
     BlobRebuild(RebuildBlob blob, List<ShardTarget> targets, long shardLength, ErasureCodec codec, RebuildMemory.Lease memory,
@@ -84,6 +69,7 @@ final class BlobRebuild {
         this.memory = memory;
         this.calls = calls;
         this.sources = Sources.of(blob);
+        this.reads = new SourceReads(blob, shardLength, sources, calls);
     }
 
     /** allRead: run when the bytes are proven, before their syncs are waited for. */
@@ -98,7 +84,8 @@ final class BlobRebuild {
         } finally {
             open.keySet().forEach(ShardTarget::abandon);
         }
-        return new RebuildResult(blob.pg(), blob.blob(), blob.targets().stream().map(this::result).toList(), sources.faults(), bytesRead,
+        return new RebuildResult(blob.pg(), blob.blob(), blob.targets().stream().map(this::result).toList(), sources.faults(),
+                reads.bytesRead(),
                 bytesWritten);
     }
 
@@ -114,6 +101,9 @@ final class BlobRebuild {
                     results.put(target.place(), new TargetResult.AlreadyThere(target.place().index(), target.place().disk()));
                 } else {
                     open.put(target, found);
+                    if (found instanceof ShardTarget.Found.Damaged) {
+                        sources.goodInParts(target.place());
+                    }
                 }
             } catch (RebuildFailed e) {
                 failed(target, e);
@@ -132,17 +122,24 @@ final class BlobRebuild {
 
     private void make() throws RebuildFailed, InterruptedException {
         while (!open.isEmpty()) {
-            copyOrDecode();
+            try {
+                copyOrDecode();
+            } catch (RebuildFailed tooFew) {
+                if (reads.salvage()) {
+                    continue;
+                }
+                throw tooFew;
+            }
             List<ShardTarget> wrong = open.keySet().stream().filter(target -> crcOf(target) != expected(target.place())).toList();
             if (wrong.isEmpty()) {
                 return;
             }
-            if (!excludeWrongShards() && suspicious) {
+            if (!reads.excludeWrongShards() && reads.suspicious()) {
                 throw new RebuildFailed(Reason.WRONG_CRC,
                         String.format("shard %d was made with crc %08x, the commit says %08x, and no source is to blame",
                                 wrong.getFirst().place().index(), crcOf(wrong.getFirst()), expected(wrong.getFirst().place())));
             }
-            suspicious = true;
+            reads.suspect();
         }
     }
 
@@ -153,22 +150,7 @@ final class BlobRebuild {
 
     private int expected(Place place) { return blob.shardCrcs().get(place.index()); }
 
-    /** Sources that were read whole and were written with other CRCs than were committed: another shard or an older one. Whether there were any. */
-    private boolean excludeWrongShards() {
-        boolean found = false;
-        for (Map.Entry<Place, Read> read : reads.entrySet()) {
-            int crc = read.getValue().crc.value();
-            if (read.getValue().bytes == shardLength && crc != expected(read.getKey())) {
-                found = true;
-                sources.out(read.getKey(), Kind.CORRUPT,
-                        String.format("its bytes have crc %08x and the commit says %08x", crc, expected(read.getKey())));
-            }
-        }
-        return found;
-    }
-
     private void copyOrDecode() throws RebuildFailed, InterruptedException {
-        reads.clear();
         made = new HashMap<>();
         for (ShardTarget target : List.copyOf(open.keySet())) {
             made.put(target, new CrcSum());
@@ -177,109 +159,22 @@ final class BlobRebuild {
         if (open.isEmpty()) {
             return;
         }
-        List<Asked> asked = ask(0);
-        try {
-            for (long offset = 0; offset < shardLength && !open.isEmpty(); offset += PIECE_BYTES) {
-                Map<Integer, Payload> pieces = receive(asked, offset);
-                asked = List.of();
+        try (SourceReads.Pass pass = reads.begin(this::wanted)) {
+            for (long offset = 0; offset < shardLength && !open.isEmpty(); offset += reads.pieceLength(offset)) {
+                Map<Integer, Payload> pieces = pass.receive(offset);
                 try {
-                    if (offset + PIECE_BYTES < shardLength) {
-                        asked = ask(offset + PIECE_BYTES);
-                    }
                     write(pieces, offset);
                 } finally {
                     pieces.values().forEach(Payload::release);
                 }
             }
-        } finally {
-            asked.forEach(BlobRebuild::forget);
         }
-    }
-
-    private int pieceLength(long offset) { return (int) Math.min(PIECE_BYTES, shardLength - offset); }
-
-    private List<Asked> ask(long offset) throws RebuildFailed {
-        return sources.choose(wanted()).stream().map(place -> ask(place, offset)).toList();
-    }
-
-    private Asked ask(Place place, long offset) { return new Asked(place, begin(place, offset)); }
-
-    private CompletableFuture<Message> begin(Place place, long offset) {
-        return calls.begin(place.address(), new OsdRequest.ReadCell(place.disk(), shard(place.index()), offset, pieceLength(offset)));
     }
 
     private ShardId shard(int index) { return new ShardId(blob.pg(), blob.blob(), index); }
 
-    /** Bytes by shard index, enough for all that is wanted; others are asked in the place of those that fail. */
-    private Map<Integer, Payload> receive(List<Asked> first, long offset) throws RebuildFailed, InterruptedException {
-        Map<Integer, Payload> pieces = new HashMap<>();
-        boolean complete = false;
-        List<Asked> asked = new ArrayList<>(first);
-        try {
-            while (true) {
-                while (!asked.isEmpty()) {
-                    Asked one = asked.removeLast();
-                    checked(one, offset).ifPresent(bytes -> pieces.put(one.place().index(), bytes));
-                }
-                List<Place> needed = sources.choose(wanted());
-                if (needed.stream().allMatch(place -> pieces.containsKey(place.index()))) {
-                    complete = true;
-                    return pieces;
-                }
-                needed.stream().filter(place -> !pieces.containsKey(place.index())).forEach(place -> asked.add(ask(place, offset)));
-            }
-        } finally {
-            if (!complete) {
-                pieces.values().forEach(Payload::release);
-                asked.forEach(BlobRebuild::forget);
-            }
-        }
-    }
-
-    /** The bytes unless they are seen to be wrong; then the source is out. */
-    private Optional<Payload> checked(Asked asked, long offset) throws InterruptedException {
-        Place place = asked.place();
-        Calls.Answer answer;
-        try {
-            answer = calls.end(asked.call(), () -> begin(place, offset));
-        } catch (InterruptedException e) {
-            forget(asked);
-            throw e;
-        }
-        switch (answer) {
-            case Calls.Answer.Nothing(String why) -> sources.out(place, Kind.UNREACHABLE, why);
-            case Calls.Answer.Said(OsdResponse.CellData(CrcList crcs, Payload data, var checkedHere)) -> {
-                int length = pieceLength(offset);
-                if (data.length() == length
-                        && crcs.size() == Crc.granuleCount(length)
-                        && (!suspicious || checkedHere
-                                || crcs.equals(CrcList.of(Crc.granules(shard(place.index()), offset, data.bytes()))))) {
-                    Read read = reads.computeIfAbsent(place, _ -> new Read());
-                    if (read.bytes == offset) {
-                        read.crc.add(blob.blob(), place.index(), offset, crcs, length);
-                        read.bytes += length;
-                    }
-                    bytesRead += length;
-                    return Optional.of(data);
-                }
-                sources.out(place, Kind.CORRUPT, data.length() == length
-                        ? "its bytes at " + offset + " do not have the CRCs that came with them"
-                        : data.length() + " bytes came instead of " + length + " at " + offset);
-                data.release();
-            }
-            case Calls.Answer.Said(OsdResponse.Refused(Reason reason, String message)) ->
-                sources.out(place, reason == Reason.CORRUPT ? Kind.CORRUPT : reason == Reason.ABSENT ? Kind.ABSENT : Kind.UNREACHABLE,
-                        message);
-            case Calls.Answer.Said(OsdResponse other) -> {
-                other.payload().release();
-                sources.out(place, Kind.UNREACHABLE, "it answered " + other.getClass().getSimpleName());
-            }
-        }
-        return Optional.empty();
-    }
-
     private void write(Map<Integer, Payload> pieces, long offset) throws InterruptedException {
-        int length = pieceLength(offset);
+        int length = reads.pieceLength(offset);
         Map<ShardTarget, ByteBuffer> filled = new LinkedHashMap<>();
         List<ShardTarget> decoded = new ArrayList<>();
         for (ShardTarget target : open.keySet()) {
@@ -364,10 +259,5 @@ final class BlobRebuild {
         }
         log.warn("no manifest found pg={} blob={} asked={}", blob.pg(), blob.blob(), carriers.size());
         return Bytes.empty();
-    }
-
-    /** Its answer is not waited for any more. */
-    private static void forget(Asked asked) {
-        CompletableFuture<Void> _ = asked.call().thenAccept(message -> message.payload().release());
     }
 }

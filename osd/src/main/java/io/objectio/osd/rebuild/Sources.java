@@ -8,10 +8,13 @@ import io.objectio.protocol.osd.RebuildResult.SourceFault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The sources of a blob: which of them to read now, and what was wrong with those that are out. One thread. */
 final class Sources {
@@ -20,6 +23,10 @@ final class Sources {
 
     private final int k;
     private final List<Place> usable;
+    /** Damaged somewhere, those that failed last at the end. */
+    private final SequencedSet<Place> inParts = new LinkedHashSet<>();
+    /** Those of them that have not failed for the piece at hand. */
+    private final List<Place> lastResort = new ArrayList<>(0);
     private final Map<Place, SourceFault> faults = new LinkedHashMap<>();
 
     Sources(int k, List<Place> sources) {
@@ -35,7 +42,7 @@ final class Sources {
 
     /**
      * The places to read for those shards: a copy of each where all have one, and otherwise k of different indexes, copies among them first,
-     * then in the order given.
+     * then in the order given, then damaged ones that are to be tried.
      *
      * @throws RebuildFailed TOO_FEW_SOURCES
      */
@@ -52,6 +59,11 @@ final class Sources {
                 chosen.putIfAbsent(place.index(), place);
             }
         }
+        for (Place place : lastResort) {
+            if (chosen.size() < k) {
+                chosen.putIfAbsent(place.index(), place);
+            }
+        }
         if (chosen.size() < k) {
             throw new RebuildFailed(Reason.TOO_FEW_SOURCES,
                     chosen.size() + " shards can be read " + chosen.keySet().stream().map(index -> index + 1).sorted().toList() + " and "
@@ -60,15 +72,37 @@ final class Sources {
         return List.copyOf(chosen.values());
     }
 
-    /** Places that may know the manifest, which the first m + 1 shards carry. */
+    /** Places that may know the manifest, which the first m + 1 shards carry in a head with a CRC of its own. */
     List<Place> carriers(int m) {
-        return usable.stream().filter(place -> place.index() <= m).toList();
+        return Stream.concat(usable.stream(), inParts.stream()).filter(place -> place.index() <= m).toList();
     }
 
     /** It is not used again. */
     void out(Place place, Kind kind, String message) {
         usable.remove(place);
+        inParts.remove(place);
+        lastResort.remove(place);
         faults.putIfAbsent(place, new SourceFault(place.index(), place.disk(), kind, message));
+    }
+
+    /** It is not used for this piece, and for others only after {@link #tryDamagedOnes}. */
+    void damaged(Place place, String message) {
+        out(place, Kind.CORRUPT, message);
+        goodInParts(place);
+    }
+
+    /** A damaged shard, which may be a target. */
+    void goodInParts(Place place) { inParts.add(place); }
+
+    /** Are they k with the damaged ones? */
+    boolean enoughInParts() {
+        return Stream.concat(usable.stream(), inParts.stream()).map(Place::index).distinct().count() >= k;
+    }
+
+    /** For the next piece, each once. */
+    void tryDamagedOnes() {
+        lastResort.clear();
+        lastResort.addAll(inParts);
     }
 
     List<SourceFault> faults() { return List.copyOf(faults.values()); }

@@ -307,8 +307,13 @@ final class RebuildFixture {
 
     /** Flips a bit of the shard's data, in its segment or its file. */
     void damage(int node, Blob blob, int index) throws Exception {
+        damage(node, blob, index, 0);
+    }
+
+    /** In this granule. */
+    void damage(int node, Blob blob, int index, int granule) throws Exception {
         Node disk = nodes.get(node);
-        ByteBuffer wanted = blob.shards().get(index);
+        ByteBuffer wanted = blob.shards().get(index).duplicate().position(granule * Crc.GRANULE_BYTES);
         byte[] start = new byte[Math.min(64, wanted.remaining())];
         wanted.duplicate().get(start);
         for (Path folder : List.of(Path.of("/disk/log"), Path.of(String.format("/disk/large/%02x", blob.id().counter() & 0xff)))) {

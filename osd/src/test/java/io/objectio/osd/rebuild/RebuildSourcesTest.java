@@ -120,6 +120,59 @@ class RebuildSourcesTest {
         cluster.assertHolds(6, blob, 5);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000000, 2", "5242880, 1", "5242880, 9"})
+    @DisplayName("D20: a lost shard is made of five that are all damaged, each in another granule")
+    void takesTheGoodPartsOfDamagedSources(int length, int step) throws Exception {
+        Blob blob = cluster.stored(1, length, 5);
+        int granules = Crc.granuleCount(blob.shardLength());
+        List<Integer> rotten = granules < 5 ? List.of(0, 1) : without(5);
+        for (int index : rotten) {
+            cluster.damage(index, blob, index, index * step % granules);
+        }
+
+        RebuildResult result = cluster.one(6, cluster.wanted(blob, without(5), cluster.at(5, 6)));
+
+        assertThat(only(result)).isInstanceOf(TargetResult.Placed.class);
+        assertThat(result.faults()).extracting(SourceFault::kind).hasSizeGreaterThan(1).containsOnly(Kind.CORRUPT);
+        cluster.assertHolds(6, blob, 5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000_000, LARGE})
+    @DisplayName("D20: three shards that are damaged in different granules are mended where they lie, out of their own good parts")
+    void mendsThreeShardsOutOfTheirGoodParts(int length) throws Exception {
+        Blob blob = cluster.stored(1, length);
+        for (int index = 0; index < 3; index++) {
+            cluster.damage(index, blob, index, index + 1);
+        }
+
+        RebuildResult result = cluster.one(0, cluster.wanted(blob, without(0, 1, 2), cluster.at(0, 0), cluster.at(1, 1), cluster.at(2, 2)));
+
+        assertThat(result.targets()).hasSize(3).hasOnlyElementsOfType(TargetResult.Placed.class);
+        for (int index = 0; index < 3; index++) {
+            cluster.assertHolds(index, blob, index);
+        }
+    }
+
+    @Test
+    @DisplayName("D20: three shards that are damaged in the same granule stay as they are")
+    void leavesThreeShardsThatAreDamagedInOneGranule() throws Exception {
+        Blob blob = cluster.stored(1, LARGE);
+        for (int index = 0; index < 3; index++) {
+            cluster.damage(index, blob, index, 17);
+        }
+
+        RebuildResult result = cluster.one(0, cluster.wanted(blob, without(0, 1, 2), cluster.at(0, 0), cluster.at(1, 1), cluster.at(2, 2)));
+
+        assertThat(result.targets()).hasSize(3).allSatisfy(target -> assertThat(target).isInstanceOfSatisfying(TargetResult.Failed.class,
+                failed -> assertThat(failed.reason()).isEqualTo(Reason.TOO_FEW_SOURCES)));
+        for (int index = 0; index < 3; index++) {
+            assertThat(RebuildFixture.get(cluster.nodes.get(index).store.verify(blob.shard(index))))
+                    .isInstanceOf(ShardVerification.Corrupt.class);
+        }
+    }
+
     @Test
     void believesNoBytesThatDoNotMatchTheirGranules() throws Exception {
         Blob blob = cluster.stored(1, 4096, 5);

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Has OSDs make the shards of some plans, in batches for each disk, as fast as the gate lets them through. Waits on the caller's thread. */
 final class Rebuilding {
@@ -219,7 +220,7 @@ final class Rebuilding {
         };
     }
 
-    /** A copy of the same index if one could be read, else the first k of the sources that had no fault: the order in which they are asked. */
+    /** A copy of the same index if one could be read, else the first k of the sources that had no fault: the order in which they are asked. Where those are too few, the damaged ones have given their good parts. */
     private static List<Integer> used(BlobPlan plan, int index, List<SourceFault> faults, CodingScheme scheme) {
         List<Place> good = plan.sources().stream().filter(source -> faults.stream()
                 .noneMatch(fault -> fault.index() == source.index() && fault.disk().equals(source.disk()))).toList();
@@ -227,6 +228,14 @@ final class Rebuilding {
             return List.of(index);
         }
         Set<Integer> wanted = plan.targets().stream().map(target -> target.place().index()).collect(Collectors.toSet());
-        return good.stream().map(Place::index).filter(source -> !wanted.contains(source)).distinct().limit(scheme.k()).sorted().toList();
+        List<Integer> whole = good.stream().map(Place::index).filter(source -> !wanted.contains(source)).distinct().limit(scheme.k())
+                .sorted().toList();
+        if (whole.size() == scheme.k()) {
+            return whole;
+        }
+        Stream<Integer> inParts = Stream.concat(
+                faults.stream().filter(fault -> fault.kind() == RebuildResult.Kind.CORRUPT).map(SourceFault::index),
+                plan.targets().stream().filter(target -> target.purpose() == BlobPlan.Purpose.MEND).map(target -> target.place().index()));
+        return Stream.concat(good.stream().map(Place::index), inParts).distinct().sorted().toList();
     }
 }
