@@ -46,6 +46,25 @@ class LostObjectsTest {
         }
     }
 
+    @Test
+    @DisplayName("repair lost names each object once, on both sides of the end of a page")
+    void goesThroughABucketOfSeveralPages() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            store.group();
+            BucketId bucket = store.createBucket(1, "photos");
+            for (int i = 1; i <= 1_002; i++) {
+                BlobId blob = store.putObject(bucket, "a/" + (10_000 + i), 1 + i);
+                if (i >= 1_000) {
+                    store.lose(blob, 3, 4, 5);
+                }
+            }
+
+            assertThat(pages(store, "")).extracting(LostObjectsAre::looked).containsExactly(1_000L, 2L);
+            assertThat(pages(store, "")).flatExtracting(LostObjectsAre::objects).extracting(LostObject::key).containsExactly("a/11000",
+                    "a/11001", "a/11002");
+        }
+    }
+
     private static List<LostObjectsAre> pages(RepairFixture store, String from) throws Exception {
         List<LostObjectsAre> pages = new ArrayList<>();
         String after = from;

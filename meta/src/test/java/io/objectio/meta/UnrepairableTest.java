@@ -8,6 +8,7 @@ import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
+import io.objectio.common.id.OsdId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
@@ -115,9 +116,12 @@ class UnrepairableTest {
             store.ask(new MetaRequest.ReportFindings(List.of(new Finding(damaged, disk, Finding.Kind.CORRUPT))));
             RepairTask.Check check = (RepairTask.Check) lease(store, List.of(), List.of()).getFirst();
             assertThat(reason(store)).startsWith("looks at shards");
+            store.ask(new AdminRequest.RepairControl(AdminRequest.RepairAction.PAUSE, 0));
+            assertThat(reason(store)).startsWith("paused by an operator, and 1 shards that were found damaged or absent wait");
+            store.ask(new AdminRequest.RepairControl(AdminRequest.RepairAction.RESUME, 0));
 
             lease(store, List.of(), List.of(ended(check, damaged, disk, "too few sources")));
-            await().untilAsserted(() -> assertThat(reason(store)).startsWith("1 damaged shards cannot be made again"));
+            await().untilAsserted(() -> assertThat(reason(store)).startsWith("1 shards cannot be made again"));
         }
     }
 
@@ -163,6 +167,61 @@ class UnrepairableTest {
 
             await().untilAsserted(() -> assertThat(status(store).missing()).containsExactly(1L, 0L, 0L));
         }
+    }
+
+    @Test
+    @DisplayName("S30: a listed shard that is not there at all is said to be missing, not to lie on a disk")
+    void aMissingShardLiesNowhere() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            PgRow pg = store.group();
+            BlobId blob = store.putObject(store.createBucket(1, "photos"), "damaged", 2);
+            cannotBeMended(store, new ShardId(pg.id(), blob, 0), new ShardId(pg.id(), blob, 1));
+
+            store.lose(blob, 1);
+
+            assertThat(unrepairable(store, 100)).extracting(Repair::detail).satisfiesExactly(
+                    detail -> assertThat(detail).startsWith("shard 1 on osd1 /disk"),
+                    detail -> assertThat(detail).startsWith("shard 2 is missing: "));
+        }
+    }
+
+    @Test
+    @DisplayName("S30: osd disk-fail refuses a disk that has the fourth good shard of an object with two damaged ones")
+    void damagedShardsCountInThePlanOfDiskFail() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            PgRow pg = store.group();
+            BlobId blob = store.putObject(store.createBucket(1, "photos"), "damaged", 2);
+            cannotBeMended(store, new ShardId(pg.id(), blob, 0), new ShardId(pg.id(), blob, 1));
+
+            assertThat(planToFail(store, pg.slots().get(1).current()).refusal()).as("that of a damaged one").isEmpty();
+            assertThat(planToFail(store, pg.slots().get(2).current()).refusal()).startsWith("1 objects would be left with fewer shards");
+        }
+    }
+
+    @Test
+    @DisplayName("three damaged shards are read again by a new leader, and when verify --full finds them good")
+    void whatCountsAsLostIsReadAgain() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            PgRow pg = store.group();
+            BlobId blob = store.putObject(store.createBucket(1, "photos"), "damaged", 2);
+            cannotBeMended(store, new ShardId(pg.id(), blob, 0), new ShardId(pg.id(), blob, 1), new ShardId(pg.id(), blob, 2));
+
+            store.restart();
+            RepairTask.Check all = store.awaitTask("rm1", RepairTask.Check.class);
+            assertThat(all.blobs()).containsExactly(new RepairTask.CheckedBlob(pg.id(), blob, List.of(0, 1, 2, 3, 4, 5)));
+            lease(store, List.of(), List.of(ended(all, new ShardId(pg.id(), blob, 0), pg.slots().getFirst().current(), "too few sources")));
+
+            for (int index = 0; index < 6; index++) {
+                store.inventories.put(pg.slots().get(index).current(), List.of(new ShardId(pg.id(), blob, index)));
+            }
+            store.ask(new AdminRequest.VerifyFull(""));
+            assertThat(store.awaitTask("rm1", RepairTask.Check.class).blobs())
+                    .containsExactly(new RepairTask.CheckedBlob(pg.id(), blob, List.of(0, 1, 2)));
+        }
+    }
+
+    private static AdminResponse.DiskFailPlan planToFail(RepairFixture store, DiskId disk) throws Exception {
+        return (AdminResponse.DiskFailPlan) store.ask(new AdminRequest.FailDisk(new OsdId("osd1"), disk.toString(), true, false));
     }
 
     /** Somebody finds them damaged, and the repair manager has too few sources. */

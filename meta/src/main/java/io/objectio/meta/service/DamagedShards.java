@@ -10,6 +10,7 @@ import io.objectio.common.cluster.ClusterMap;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,12 @@ final class DamagedShards {
     private static final int MAX_REMEMBERED = 10_000;
     private static final long LOOK_AGAIN_NANOS = Duration.ofSeconds(5).toNanos();
 
-    private Set<DamagedBlob> tried = Set.of();
+    /** What a try depends on. */
+    private record Try(List<DamagedShard> shards, int gone) {
+        Try(DamagedBlob blob) { this(blob.shards(), blob.gone()); }
+    }
+
+    private Set<Try> tried = Set.of();
     private OptionalLong lookedAt = OptionalLong.empty();
 
     /**
@@ -36,9 +42,9 @@ final class DamagedShards {
         }
         lookedAt = OptionalLong.of(now);
         List<DamagedBlob> listed = reader.damagedBlobs(map).stream().filter(DamagedBlob::worthReading).toList();
-        Set<DamagedBlob> before = tried;
-        tried = Set.copyOf(listed);
-        return listed.stream().filter(blob -> !before.contains(blob)).flatMap(DamagedBlob::allShards).toList();
+        Set<Try> before = tried;
+        tried = listed.stream().map(Try::new).collect(Collectors.toSet());
+        return listed.stream().filter(blob -> !before.contains(new Try(blob))).flatMap(DamagedBlob::allShards).toList();
     }
 
     /** What was to be tried is forgotten. */

@@ -32,11 +32,11 @@ final class LostObjects {
     private LostObjects() {}
 
     static LostObjectsAre page(MetaReader reader, ClusterMap map, String after) {
-        Counts counts = reader.health(map);
+        Counts counts = after.isEmpty() ? reader.health(map) : reader.countsBy(map);
         String[] place = after.split("/", 2);
         List<Map.Entry<BucketId, String>> buckets = ObjectNames.buckets(reader).entrySet().stream()
                 .filter(bucket -> bucket.getValue().compareTo(place[0]) >= 0).sorted(Map.Entry.comparingByValue()).limit(2).toList();
-        if (counts.lost() == 0 || buckets.isEmpty()) {
+        if ((after.isEmpty() && counts.lost() == 0) || buckets.isEmpty()) {
             return new LostObjectsAre(List.of(), 0, counts.objects(), "");
         }
         BucketId bucket = buckets.getFirst().getKey();

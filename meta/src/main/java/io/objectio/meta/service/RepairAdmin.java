@@ -140,7 +140,7 @@ final class RepairAdmin {
     private static String nothingMissing(MetaReader reader, ClusterMap map, RepairDesk.View view) {
         int damaged = RepairList.damaged(reader, map).size();
         if (damaged > 0) {
-            return damaged + " damaged shards cannot be made again; `objectio-cli repair list --state unrepairable` names them";
+            return damaged + " shards cannot be made again; `objectio-cli repair list --state unrepairable` names them";
         }
         return view.findings() > 0 ? "looks at shards that were found damaged or absent" : "nothing to repair";
     }

@@ -127,11 +127,13 @@ final class RepairList {
         return String.join(", ", moves);
     }
 
-    /** Damaged shards that cannot be made again, of blobs that are not lost as a whole. */
+    /** Damaged and missing shards that cannot be made again, of blobs that are not lost as a whole. */
     static List<Repair> damaged(MetaReader reader, ClusterMap map) {
         return reader.damagedBlobs(map).stream().filter(blob -> blob.gone() <= blob.m()).flatMap(blob -> blob.shards().stream().map(one -> {
             ShardId shard = one.shard();
-            String where = one.disk().flatMap(map::disk).map(row -> " on " + row.osd() + " " + row.path()).orElse("");
+            String where = one.disk().isEmpty()
+                    ? " is missing"
+                    : one.disk().flatMap(map::disk).map(row -> " on " + row.osd() + " " + row.path()).orElse("");
             return new Repair(RepairState.UNREPAIRABLE, "shard", shard.pg(), Optional.of(shard.blob()), blob.owners(), -1, Optional.empty(),
                     "shard " + (shard.index() + 1) + where + ": " + one.problem());
         })).toList();

@@ -12,7 +12,7 @@ import io.objectio.common.id.CodingScheme;
 /**
  * A blob with shards that could not be made again, as the disks are now.
  *
- * @param shards those that have not come to another disk since
+ * @param shards those that have not come to another disk since; without a disk where they are not there at all
  * @param gone   how many shards are not there at all, as the counts of the state have it
  * @param bad    how many are not there or damaged
  * @param owners objects that have bytes in it

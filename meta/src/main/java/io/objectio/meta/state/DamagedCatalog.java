@@ -65,8 +65,11 @@ final class DamagedCatalog {
         return map.pg(listed.getFirst().shard().pg()).flatMap(pg -> BlobCatalog.find(rows, pg.id(), blob).map(record -> {
             Slots slots = Slots.of(pg, blob, BlobCatalog.exceptions(rows, pg.id(), blob));
             int gone = slots.gone(map, pg);
-            List<DamagedShard> shards = listed.stream().filter(one -> (gone >>> one.shard().index() & 1) != 0
-                    || one.disk().map(slots.home(pg, one.shard().index())::equals).orElse(true)).toList();
+            List<DamagedShard> shards = listed.stream()
+                    .map(one -> (gone >>> one.shard().index() & 1) == 0
+                            ? one
+                            : new DamagedShard(one.shard(), Optional.empty(), one.problem()))
+                    .filter(one -> one.disk().map(slots.home(pg, one.shard().index())::equals).orElse(true)).toList();
             int bad = shards.stream().mapToInt(one -> 1 << one.shard().index()).reduce(gone, (one, other) -> one | other);
             return new DamagedBlob(pg.id(), blob, pg.scheme(), shards, Integer.bitCount(gone), Integer.bitCount(bad),
                     BlobOwners.known(rows, blob, record));
