@@ -78,6 +78,9 @@ JVM_FLAGS="--enable-native-access=ALL-UNNAMED --add-modules jdk.incubator.vector
 STORE_FLAGS="-Xms64m -XX:GCTimeRatio=99 -XX:G1ConcRefinementThreads=0"
 # What has outlived two collections is mostly there to stay; copied up to fifteen times, it made pauses in a rebuild 11 to 23 ms in place of 5 to 12.
 STORE_FLAGS="$STORE_FLAGS -XX:MaxTenuringThreshold=2"
+# The heap is marked when two thirds of it are old. Left to the JDK, a heap that one marking had shrunk to 135 MiB was marked after every third collection
+# from then on, and each time everything stood still for 15 to 42 ms.
+STORE_FLAGS="$STORE_FLAGS -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=65"
 # The optimizing compiler gets a method after ten times as many calls as usual: it took one of two cores through the whole first rebuild after a start, for
 # code that was over by then (docs/decisions/0013). Vector code is a hundred times slower without it, so the codec's is as early as usual.
 STORE_FLAGS="$STORE_FLAGS -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000"
