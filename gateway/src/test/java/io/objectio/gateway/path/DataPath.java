@@ -46,8 +46,7 @@ import java.util.Optional;
 /** A writer and a reader over OSDs in memory, one disk each. Everything runs on the caller's thread but timers and background calls. */
 final class DataPath implements AutoCloseable {
     static final CodingScheme SMALL_CELLS = new CodingScheme(4, 2, 64 << 10);
-    static final WriteLimits LIMITS = new WriteLimits(1 << 20, 2, Duration.ofSeconds(5), Duration.ofMillis(300), Duration.ofMillis(1), 5, 3,
-            2, Duration.ofMinutes(1), Duration.ofMinutes(1));
+    static final WriteLimits LIMITS = limits(Duration.ofMinutes(1));
 
     final MemoryMeta meta;
     final Map<DiskId, MemoryOsd> osds = new HashMap<>();
@@ -60,7 +59,10 @@ final class DataPath implements AutoCloseable {
     private final SystemScheduler scheduler = new SystemScheduler("test");
     private final MemoryRpc rpc;
 
-    DataPath(int disks, int groups, CodingScheme scheme) throws CodecException {
+    DataPath(int disks, int groups, CodingScheme scheme) throws CodecException { this(disks, groups, scheme, LIMITS.company()); }
+
+    /** company: how long small objects wait for as many as came before them. */
+    DataPath(int disks, int groups, CodingScheme scheme, Duration company) throws CodecException {
         ClusterMap map = TestCluster.map(disks, groups, scheme);
         meta = new MemoryMeta(map);
         meta.answers(mutation -> Optional.of(mutation instanceof Mutation.CommitObject
@@ -76,11 +78,16 @@ final class DataPath implements AutoCloseable {
         rpc = new MemoryRpc(network, RpcPeer.Role.GATEWAY, "gw1", Ticker.system(), scheduler, 1000);
         client = new OsdClient(rpc, meta::map, Ticker.system());
         ErasureCodecs codecs = ErasureCodecs.choose("swar", System::nanoTime);
-        writer = new StripedObjectWriter(meta, client, codecs, memory, LIMITS, Clock.system(), Ticker.system(), scheduler,
+        writer = new StripedObjectWriter(meta, client, codecs, memory, limits(company), Clock.system(), Ticker.system(), scheduler,
                 RandomSource.seeded(1));
         reader = new ShardedObjectReader(meta, client, codecs, decodeMemory, findings,
                 new ReadLimits(3, 2 << 20, 8 << 20, Duration.ofSeconds(5), Duration.ofSeconds(5), Duration.ofMillis(1)), Ticker.system(),
                 scheduler);
+    }
+
+    private static WriteLimits limits(Duration company) {
+        return new WriteLimits(1 << 20, 2, Duration.ofSeconds(5), Duration.ofMillis(300), Duration.ofMillis(1), 5, 3, 2,
+                Duration.ofMinutes(1), company);
     }
 
     MemoryDisk disk(int number) { return osd(number).disk(TestCluster.disk(number)); }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.objectio.codec.CodecException;
 import io.objectio.gateway.write.BodySource;
+import io.objectio.gateway.write.WriteLimits;
 import io.objectio.protocol.meta.MutationAnswer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,7 +28,7 @@ class SlowUploadsTest {
     private DataPath path;
 
     @BeforeEach
-    void open() throws CodecException { path = new DataPath(6, 1, DataPath.SMALL_CELLS); }
+    void open() throws CodecException { path = new DataPath(6, 1, DataPath.SMALL_CELLS, WriteLimits.DEFAULT.company()); }
 
     @AfterEach
     void nothingIsLeftBehind() {
