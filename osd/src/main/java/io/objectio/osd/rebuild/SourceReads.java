@@ -179,16 +179,21 @@ final class SourceReads {
                 }
                 cell.payload().release();
             }
-            case Calls.Answer.Said(OsdResponse.Refused(Reason reason, String message)) when reason == Reason.CORRUPT ->
-                sources.damaged(place, message);
-            case Calls.Answer.Said(OsdResponse.Refused(Reason reason, String message)) ->
-                sources.out(place, reason == Reason.ABSENT ? Kind.ABSENT : Kind.UNREACHABLE, message);
+            case Calls.Answer.Said(OsdResponse.Refused(Reason reason, String message)) -> refused(place, reason, message);
             case Calls.Answer.Said(OsdResponse other) -> {
                 other.payload().release();
                 sources.out(place, Kind.UNREACHABLE, "it answered " + other.getClass().getSimpleName());
             }
         }
         return Optional.empty();
+    }
+
+    private void refused(Place place, Reason reason, String message) {
+        sources.out(place, reason == Reason.CORRUPT ? Kind.CORRUPT : reason == Reason.ABSENT ? Kind.ABSENT : Kind.UNREACHABLE, message);
+        // A bad sector is told by the state that its disk is in.
+        if (reason == Reason.CORRUPT || reason == Reason.DISK_FAILED || reason == Reason.DISK_FULL) {
+            sources.goodInParts(place);
+        }
     }
 
     private boolean good(Place place, long offset, OsdResponse.CellData cell) {
@@ -200,7 +205,7 @@ final class SourceReads {
         CrcList crcs = cell.granuleCrcs();
         if (crcs.size() != Crc.granuleCount(length) || (suspicious() && !cell.checkedHere()
                 && !crcs.equals(CrcList.of(Crc.granules(shard(place), offset, cell.payload().bytes()))))) {
-            sources.damaged(place, "its bytes at " + offset + " do not have the CRCs that came with them");
+            refused(place, Reason.CORRUPT, "its bytes at " + offset + " do not have the CRCs that came with them");
             return false;
         }
         Read read = reads.computeIfAbsent(place, _ -> new Read());

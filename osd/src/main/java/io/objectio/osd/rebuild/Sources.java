@@ -77,7 +77,7 @@ final class Sources {
         return Stream.concat(usable.stream(), inParts.stream()).filter(place -> place.index() <= m).toList();
     }
 
-    /** It is not used again. */
+    /** It is not used again, unless it is said to be {@link #goodInParts}. */
     void out(Place place, Kind kind, String message) {
         usable.remove(place);
         inParts.remove(place);
@@ -85,14 +85,10 @@ final class Sources {
         faults.putIfAbsent(place, new SourceFault(place.index(), place.disk(), kind, message));
     }
 
-    /** It is not used for this piece, and for others only after {@link #tryDamagedOnes}. */
-    void damaged(Place place, String message) {
-        out(place, Kind.CORRUPT, message);
-        goodInParts(place);
+    /** A target, or a source that is out, is damaged somewhere: it may be read after {@link #tryDamagedOnes}. */
+    void goodInParts(Place place) {
+        inParts.add(place);
     }
-
-    /** A damaged shard, which may be a target. */
-    void goodInParts(Place place) { inParts.add(place); }
 
     /** Are they k with the damaged ones? */
     boolean enoughInParts() {

@@ -10,6 +10,7 @@ import io.objectio.common.buffer.CountedPayload;
 import io.objectio.common.buffer.Payload;
 import io.objectio.common.checksum.Crc;
 import io.objectio.common.checksum.CrcList;
+import io.objectio.osd.disk.FaultyDisk;
 import io.objectio.osd.rebuild.RebuildFixture.Blob;
 import io.objectio.osd.store.ShardVerification;
 import io.objectio.protocol.osd.OsdRequest;
@@ -22,6 +23,7 @@ import io.objectio.protocol.osd.RebuildResult.SourceFault;
 import io.objectio.protocol.osd.RebuildResult.TargetResult;
 import io.objectio.protocol.rpc.RpcException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +124,7 @@ class RebuildSourcesTest {
 
     @ParameterizedTest
     @CsvSource({"1000000, 2", "5242880, 1", "5242880, 9"})
-    @DisplayName("D20: a lost shard is made of five that are all damaged, each in another granule")
+    @DisplayName("D20: a lost shard is made of five of which two or all are damaged, each in another granule")
     void takesTheGoodPartsOfDamagedSources(int length, int step) throws Exception {
         Blob blob = cluster.stored(1, length, 5);
         int granules = Crc.granuleCount(blob.shardLength());
@@ -135,6 +137,23 @@ class RebuildSourcesTest {
 
         assertThat(only(result)).isInstanceOf(TargetResult.Placed.class);
         assertThat(result.faults()).extracting(SourceFault::kind).hasSizeGreaterThan(1).containsOnly(Kind.CORRUPT);
+        cluster.assertHolds(6, blob, 5);
+    }
+
+    @Test
+    @DisplayName("D20: a lost shard is made of five of which two have a bad sector, in different granules")
+    void readsAroundBadSectors() throws Exception {
+        Blob blob = cluster.stored(1, LARGE, 5);
+        Path folder = Path.of("/disk/large/01");
+        for (int node = 0; node < 2; node++) {
+            FaultyDisk disk = cluster.nodes.get(node).io;
+            disk.spoil(folder.resolve(disk.list(folder).getFirst()), 100_000L * (node + 1));
+        }
+
+        RebuildResult result = cluster.one(6, cluster.wanted(blob, without(5), cluster.at(5, 6)));
+
+        assertThat(only(result)).isInstanceOf(TargetResult.Placed.class);
+        assertThat(result.faults()).extracting(SourceFault::index).containsExactlyInAnyOrder(0, 1);
         cluster.assertHolds(6, blob, 5);
     }
 
