@@ -18,7 +18,9 @@ import io.objectio.protocol.osd.RebuildResult;
 import io.objectio.protocol.osd.RebuildResult.TargetResult;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,8 @@ import org.slf4j.LoggerFactory;
  * 4 damaged ones put aside    only now that the good bytes are proven; then the new ones made durable
  * </pre>
  *
+ * <p>A damaged shard whose parts were needed is put aside only when another one is durable, which stands in for it if the power fails then.
+ *
  * <p>A crash before 4 leaves what was; after it the shard is missing or there, and the same request does the rest. One thread of its own, which
  * waits here.
  */
@@ -57,6 +61,8 @@ final class BlobRebuild {
     private final SourceReads reads;
     private final Map<Place, TargetResult> results = new HashMap<>();
     private final Map<ShardTarget, ShardTarget.Found> open = new LinkedHashMap<>();
+    /** Damaged targets whose good parts may be read. Never the first to be finished: all that is made can be made without it. */
+    private final Set<ShardTarget> lent = new HashSet<>();
     private Map<ShardTarget, CrcSum> made = Map.of();
     private long bytesWritten;
 
@@ -99,16 +105,25 @@ final class BlobRebuild {
                 ShardTarget.Found found = target.look();
                 if (found instanceof ShardTarget.Found.Good) {
                     results.put(target.place(), new TargetResult.AlreadyThere(target.place().index(), target.place().disk()));
+                    sources.add(target.place());
                 } else {
                     open.put(target, found);
-                    if (found instanceof ShardTarget.Found.Damaged) {
-                        sources.goodInParts(target.place());
-                    }
                 }
             } catch (RebuildFailed e) {
                 failed(target, e);
             }
         }
+        inOrder().stream().skip(1).filter(this::damaged).forEach(target -> {
+            lent.add(target);
+            sources.goodInParts(target.place());
+        });
+    }
+
+    private boolean damaged(ShardTarget target) { return open.get(target) instanceof ShardTarget.Found.Damaged; }
+
+    /** As they are finished: those that replace nothing come first. */
+    private List<ShardTarget> inOrder() {
+        return open.keySet().stream().sorted(Comparator.comparing(this::damaged)).toList();
     }
 
     private void failed(ShardTarget target, RebuildFailed why) {
@@ -231,12 +246,14 @@ final class BlobRebuild {
     private void finish() throws InterruptedException {
         memory.onlyWrites(open.size() * (shardLength < DiskStore.LARGE_SHARD_BYTES ? shardLength : PIECE_BYTES));
         Bytes manifest = wanted().stream().anyMatch(index -> index <= blob.scheme().m()) ? manifest() : Bytes.empty();
-        for (Map.Entry<ShardTarget, ShardTarget.Found> entry : List.copyOf(open.entrySet())) {
-            ShardTarget target = entry.getKey();
+        for (ShardTarget target : inOrder()) {
             Place place = target.place();
             attempt(target, () -> {
+                if (reads.salvaging() && lent.contains(target) && bytesWritten == 0) {
+                    throw new RebuildFailed(Reason.BUSY, "its good parts are needed until another shard of the blob is durable");
+                }
                 target.finish(expected(place), place.index() <= blob.scheme().m() ? manifest : Bytes.empty(),
-                        entry.getValue() instanceof ShardTarget.Found.Damaged);
+                        damaged(target));
                 open.remove(target);
                 bytesWritten += shardLength;
                 results.put(place, new TargetResult.Placed(place.index(), place.disk()));

@@ -77,6 +77,9 @@ final class Sources {
         return Stream.concat(usable.stream(), inParts.stream()).filter(place -> place.index() <= m).toList();
     }
 
+    /** A target that was found good, to be asked last. */
+    void add(Place place) { usable.add(place); }
+
     /** It is not used again, unless it is said to be {@link #goodInParts}. */
     void out(Place place, Kind kind, String message) {
         usable.remove(place);
