@@ -18,9 +18,7 @@ import io.objectio.protocol.osd.RebuildResult;
 import io.objectio.protocol.osd.RebuildResult.TargetResult;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +36,10 @@ import org.slf4j.LoggerFactory;
  * 2 for each piece            read a copy or k survivors (the next piece meanwhile), decode, append
  *                             too few: again from the start, granule by granule, with the good parts of damaged shards
  * 3 the CRC of the commit     differs: again from the start, without sources whose own CRC is not the commit's, and each granule is checked
- * 4 damaged ones put aside    only now that the good bytes are proven; then the new ones made durable
+ * 4 made durable              only now that the bytes are proven; each takes the place of a damaged shard in one step
  * </pre>
  *
- * <p>A damaged shard whose parts were needed is put aside only when another one is durable, which stands in for it if the power fails then.
- *
- * <p>A crash before 4 leaves what was; after it the shard is missing or there, and the same request does the rest. One thread of its own, which
+ * <p>A crash leaves at each target what was or the good shard, and the same request does the rest. One thread of its own, which
  * waits here.
  */
 final class BlobRebuild {
@@ -60,9 +56,7 @@ final class BlobRebuild {
     private final Sources sources;
     private final SourceReads reads;
     private final Map<Place, TargetResult> results = new HashMap<>();
-    private final Map<ShardTarget, ShardTarget.Found> open = new LinkedHashMap<>();
-    /** Damaged targets whose good parts may be read. Never the first to be finished: all that is made can be made without it. */
-    private final Set<ShardTarget> lent = new HashSet<>();
+    private final List<ShardTarget> open = new ArrayList<>();
     private Map<ShardTarget, CrcSum> made = Map.of();
     private long bytesWritten;
 
@@ -86,9 +80,9 @@ final class BlobRebuild {
             allRead.run();
             finish();
         } catch (RebuildFailed e) {
-            List.copyOf(open.keySet()).forEach(target -> failed(target, e));
+            List.copyOf(open).forEach(target -> failed(target, e));
         } finally {
-            open.keySet().forEach(ShardTarget::abandon);
+            open.forEach(ShardTarget::abandon);
         }
         return new RebuildResult(blob.pg(), blob.blob(), blob.targets().stream().map(this::result).toList(), sources.faults(),
                 reads.bytesRead(),
@@ -102,28 +96,21 @@ final class BlobRebuild {
     private void look() throws InterruptedException {
         for (ShardTarget target : targets) {
             try {
-                ShardTarget.Found found = target.look();
-                if (found instanceof ShardTarget.Found.Good) {
-                    results.put(target.place(), new TargetResult.AlreadyThere(target.place().index(), target.place().disk()));
-                    sources.add(target.place());
-                } else {
-                    open.put(target, found);
+                switch (target.look()) {
+                    case GOOD -> {
+                        results.put(target.place(), new TargetResult.AlreadyThere(target.place().index(), target.place().disk()));
+                        sources.add(target.place());
+                    }
+                    case DAMAGED -> {
+                        open.add(target);
+                        sources.goodInParts(target.place());
+                    }
+                    case NOTHING -> open.add(target);
                 }
             } catch (RebuildFailed e) {
                 failed(target, e);
             }
         }
-        inOrder().stream().skip(1).filter(this::damaged).forEach(target -> {
-            lent.add(target);
-            sources.goodInParts(target.place());
-        });
-    }
-
-    private boolean damaged(ShardTarget target) { return open.get(target) instanceof ShardTarget.Found.Damaged; }
-
-    /** As they are finished: those that replace nothing come first. */
-    private List<ShardTarget> inOrder() {
-        return open.keySet().stream().sorted(Comparator.comparing(this::damaged)).toList();
     }
 
     private void failed(ShardTarget target, RebuildFailed why) {
@@ -133,7 +120,7 @@ final class BlobRebuild {
                 new TargetResult.Failed(target.place().index(), target.place().disk(), why.reason(), String.valueOf(why.getMessage())));
     }
 
-    private Set<Integer> wanted() { return open.keySet().stream().map(target -> target.place().index()).collect(Collectors.toSet()); }
+    private Set<Integer> wanted() { return open.stream().map(target -> target.place().index()).collect(Collectors.toSet()); }
 
     private void make() throws RebuildFailed, InterruptedException {
         while (!open.isEmpty()) {
@@ -145,7 +132,7 @@ final class BlobRebuild {
                 }
                 throw tooFew;
             }
-            List<ShardTarget> wrong = open.keySet().stream().filter(target -> crcOf(target) != expected(target.place())).toList();
+            List<ShardTarget> wrong = open.stream().filter(target -> crcOf(target) != expected(target.place())).toList();
             if (wrong.isEmpty()) {
                 return;
             }
@@ -167,7 +154,7 @@ final class BlobRebuild {
 
     private void copyOrDecode() throws RebuildFailed, InterruptedException {
         made = new HashMap<>();
-        for (ShardTarget target : List.copyOf(open.keySet())) {
+        for (ShardTarget target : List.copyOf(open)) {
             made.put(target, new CrcSum());
             attempt(target, target::begin);
         }
@@ -192,7 +179,7 @@ final class BlobRebuild {
         int length = reads.pieceLength(offset);
         Map<ShardTarget, ByteBuffer> filled = new LinkedHashMap<>();
         List<ShardTarget> decoded = new ArrayList<>();
-        for (ShardTarget target : open.keySet()) {
+        for (ShardTarget target : open) {
             ByteBuffer buffer = memory.take(length);
             filled.put(target, buffer);
             Payload copy = pieces.get(target.place().index());
@@ -246,14 +233,10 @@ final class BlobRebuild {
     private void finish() throws InterruptedException {
         memory.onlyWrites(open.size() * (shardLength < DiskStore.LARGE_SHARD_BYTES ? shardLength : PIECE_BYTES));
         Bytes manifest = wanted().stream().anyMatch(index -> index <= blob.scheme().m()) ? manifest() : Bytes.empty();
-        for (ShardTarget target : inOrder()) {
+        for (ShardTarget target : List.copyOf(open)) {
             Place place = target.place();
             attempt(target, () -> {
-                if (reads.salvaging() && lent.contains(target) && bytesWritten == 0) {
-                    throw new RebuildFailed(Reason.BUSY, "its good parts are needed until another shard of the blob is durable");
-                }
-                target.finish(expected(place), place.index() <= blob.scheme().m() ? manifest : Bytes.empty(),
-                        damaged(target));
+                target.finish(expected(place), place.index() <= blob.scheme().m() ? manifest : Bytes.empty());
                 open.remove(target);
                 bytesWritten += shardLength;
                 results.put(place, new TargetResult.Placed(place.index(), place.disk()));

@@ -6,7 +6,6 @@ import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.service.Reasons;
 import io.objectio.osd.store.DiskStore;
-import io.objectio.osd.store.QuarantineResult;
 import io.objectio.osd.store.ShardHead;
 import io.objectio.osd.store.ShardVerification;
 import io.objectio.osd.store.ShardWrite;
@@ -49,10 +48,10 @@ final class LocalTarget implements ShardTarget {
                 if (length != head.length() || found != crc) {
                     throw RemoteTarget.other(head.shard(), length, found, head.length(), crc);
                 }
-                yield new Found.Good();
+                yield Found.GOOD;
             }
-            case ShardVerification.Absent _ -> new Found.Nothing();
-            case ShardVerification.Corrupt _ -> new Found.Damaged();
+            case ShardVerification.Absent _ -> Found.NOTHING;
+            case ShardVerification.Corrupt _ -> Found.DAMAGED;
             case ShardVerification.Unavailable(_, var state, var cause) -> throw failed(Reasons.unavailable(state, cause));
             case ShardVerification.Busy _ -> throw new RebuildFailed(Reason.BUSY, "the disk's read queue is full");
         };
@@ -103,26 +102,13 @@ final class LocalTarget implements ShardTarget {
     }
 
     @Override
-    public void finish(int shardCrc, Bytes manifest, boolean damaged) throws RebuildFailed, InterruptedException {
+    public void finish(int shardCrc, Bytes manifest) throws RebuildFailed, InterruptedException {
         settle();
-        if (damaged) {
-            putAside();
-        }
         ShardWrite write = open.orElseThrow();
         open = Optional.empty();
         WriteResult result = get(write.finish(shardCrc, manifest));
         if (!(result instanceof WriteResult.Stored)) {
             throw failed(Reasons.of(result));
-        }
-    }
-
-    private void putAside() throws RebuildFailed, InterruptedException {
-        switch (await(() -> store.quarantine(head.shard()), QuarantineResult.Busy.class)) {
-            // Intact: another rebuild was faster, and the store says so when this one is written
-            case QuarantineResult.Quarantined _,QuarantineResult.Intact _,QuarantineResult.Absent _ -> {
-            }
-            case QuarantineResult.Busy _ -> throw new RebuildFailed(Reason.BUSY, "the disk's maintenance is busy");
-            case QuarantineResult.Unavailable(_, var state, var cause) -> throw failed(Reasons.unavailable(state, cause));
         }
     }
 

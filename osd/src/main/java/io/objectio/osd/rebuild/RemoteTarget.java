@@ -53,10 +53,10 @@ final class RemoteTarget implements ShardTarget {
                 if (length != shardLength || found != crc) {
                     throw other(shard, length, found, shardLength, crc);
                 }
-                yield new Found.Good();
+                yield Found.GOOD;
             }
-            case ShardCheck.Missing _ -> new Found.Nothing();
-            case ShardCheck.Corrupt _ -> new Found.Damaged();
+            case ShardCheck.Missing _ -> Found.NOTHING;
+            case ShardCheck.Corrupt _ -> Found.DAMAGED;
             case ShardCheck.Unreadable(_, String why) -> throw new RebuildFailed(Reason.DISK_FAILED, why);
         };
     }
@@ -108,11 +108,8 @@ final class RemoteTarget implements ShardTarget {
     }
 
     @Override
-    public void finish(int shardCrc, Bytes manifest, boolean damaged) throws RebuildFailed, InterruptedException {
+    public void finish(int shardCrc, Bytes manifest) throws RebuildFailed, InterruptedException {
         settle();
-        if (damaged) {
-            putAside();
-        }
         Piece last = kept.orElseThrow();
         Optional<OsdRequest.Seal> seal = Optional.of(new OsdRequest.Seal(shardCrc, manifest));
         OsdResponse answer = said(calls.end(send(last, seal), () -> send(last, seal)));
@@ -122,16 +119,6 @@ final class RemoteTarget implements ShardTarget {
         begun = false;
         last.bytes().release();
         kept = Optional.empty();
-    }
-
-    private void putAside() throws RebuildFailed, InterruptedException {
-        OsdResponse answer = said(calls.ask(place.address(), new OsdRequest.QuarantineShards(place.disk(), List.of(shard))));
-        if (!(answer instanceof OsdResponse.Quarantined(var outcomes) && outcomes.size() == 1)) {
-            throw failed(answer);
-        }
-        if (outcomes.getFirst().state() == OsdResponse.QuarantineState.NOT_DONE) {
-            throw new RebuildFailed(Reason.DISK_FAILED, outcomes.getFirst().detail());
-        }
     }
 
     @Override

@@ -8,14 +8,11 @@ import io.objectio.protocol.osd.RebuildBlob;
 /** Where one rebuilt shard goes. Called by the blob's thread, which waits here. */
 interface ShardTarget {
     /** What is there under the shard's id before anything is written. */
-    sealed interface Found {
+    enum Found {
         /** Intact, with the CRC of the commit. */
-        record Good() implements Found {}
-
-        record Nothing() implements Found {}
-
-        /** To be put aside when the good bytes are at hand. */
-        record Damaged() implements Found {}
+        GOOD, NOTHING,
+        /** To be replaced when the good bytes are at hand. */
+        DAMAGED
     }
 
     RebuildBlob.Place place();
@@ -30,11 +27,11 @@ interface ShardTarget {
     void append(long offset, CrcList granuleCrcs, Payload piece) throws RebuildFailed, InterruptedException;
 
     /**
-     * The bytes are proven: puts the damaged ones aside if there are such, and makes the new ones durable.
+     * The bytes are proven: makes them durable, in the place of damaged ones if there are such.
      *
      * @throws RebuildFailed it is not known to be there
      */
-    void finish(int shardCrc, Bytes manifest, boolean damaged) throws RebuildFailed, InterruptedException;
+    void finish(int shardCrc, Bytes manifest) throws RebuildFailed, InterruptedException;
 
     /** Gives up what was begun. Nothing after a finish. */
     void abandon();

@@ -129,9 +129,6 @@ final class SourceReads {
     /** Is each granule checked? */
     boolean suspicious() { return care != Care.TRUSTING; }
 
-    /** May parts of damaged shards have been taken? */
-    boolean salvaging() { return care == Care.SALVAGING; }
-
     /** From the next pass on each granule is checked. */
     void suspect() { care = suspicious() ? care : Care.SUSPICIOUS; }
 

@@ -76,23 +76,11 @@ final class GroupDraft {
         }
         Optional<IndexEntry> present = find(entry.shard());
         switch (entry) {
-            case LogEntry.Put put -> {
-                Optional<LogOutcome> stored = alreadyStored(present, put.shardCrc(), put.waitingBytes());
-                if (stored.isPresent()) {
-                    return stored.get();
-                }
-                addRecord(
-                        header(RecordType.SHARD, put.shard(), put.waitingBytes(), 0, put.manifest().length(), put.scheme(),
-                                put.shardCrc()),
-                        put.granuleCrcs(), put.manifest(), put.data().stream().map(Payload::bytes).toList(), present, true);
+            case LogEntry.Write write -> {
+                return write(write, present, present);
             }
-            case LogEntry.Complete large -> {
-                Optional<LogOutcome> stored = alreadyStored(present, large.shardCrc(), large.length());
-                if (stored.isPresent()) {
-                    return stored.get();
-                }
-                addRecord(header(RecordType.LARGE, large.shard(), large.length(), large.fileNumber(), large.manifest().length(),
-                        large.scheme(), large.shardCrc()), large.granuleCrcs(), large.manifest(), NO_DATA, present, true);
+            case LogEntry.Replace(long damaged, LogEntry.Write write) -> {
+                return write(write, present, present.filter(found -> found.sequence() != damaged));
             }
             case LogEntry.Delete(ShardId shard) -> {
                 if (present.isEmpty()) {
@@ -101,13 +89,6 @@ final class GroupDraft {
                 // Which segment it is first written in is put when the group has its place.
                 addRecord(header(RecordType.TOMBSTONE, shard, 0, 0, 0, NO_SCHEME, 0), CrcList.empty(), Bytes.empty(), NO_DATA, present,
                         true);
-            }
-            case LogEntry.Quarantine(ShardId shard, IndexEntry seen) -> {
-                if (present.isEmpty() || !present.get().live() || !present.get().samePlace(seen)) {
-                    return new LogOutcome.Nothing(present);
-                }
-                addRecord(header(RecordType.QUARANTINED, shard, seen.dataLength(), 0, 0, NO_SCHEME, seen.shardCrc()), CrcList.empty(),
-                        Bytes.empty(), NO_DATA, present, true);
             }
             case LogEntry.Copy(RecordHeader header, IndexEntry source, ByteBuffer record) -> {
                 boolean tombstone = header.type() == RecordType.TOMBSTONE;
@@ -125,15 +106,22 @@ final class GroupDraft {
         return new LogOutcome.Done(present);
     }
 
-    /** Same bytes again are fine, judged by length and CRC; a quarantined shard is there to be replaced. */
-    private static Optional<LogOutcome> alreadyStored(Optional<IndexEntry> present, int crc, long length) {
-        if (present.isEmpty() || !present.get().live()) {
-            return Optional.empty();
+    /** stays: what of present is not to be replaced. The same bytes again are fine, judged by length and CRC. */
+    private LogOutcome write(LogEntry.Write write, Optional<IndexEntry> present, Optional<IndexEntry> stays) {
+        if (stays.isPresent() && stays.get().live()) {
+            return stays.get().shardCrc() == write.shardCrc() && stays.get().dataLength() == write.length()
+                    ? new LogOutcome.Nothing(stays)
+                    : new LogOutcome.Different(stays.get());
         }
-        IndexEntry entry = present.get();
-        return Optional.of(entry.shardCrc() == crc && entry.dataLength() == length
-                ? new LogOutcome.Nothing(present)
-                : new LogOutcome.Different(entry));
+        switch (write) {
+            case LogEntry.Put put -> addRecord(
+                    header(RecordType.SHARD, put.shard(), put.length(), 0, put.manifest().length(), put.scheme(), put.shardCrc()),
+                    put.granuleCrcs(), put.manifest(), put.data().stream().map(Payload::bytes).toList(), present, true);
+            case LogEntry.Complete large -> addRecord(header(RecordType.LARGE, large.shard(), large.length(), large.fileNumber(),
+                    large.manifest().length(), large.scheme(), large.shardCrc()), large.granuleCrcs(), large.manifest(), NO_DATA, present,
+                    true);
+        }
+        return new LogOutcome.Done(present);
     }
 
     private RecordHeader header(RecordType type, ShardId shard, long length, long extra, int manifestLength, CodingScheme scheme, int crc) {

@@ -16,9 +16,22 @@ public sealed interface LogEntry {
     /** Bytes that wait in memory with it. */
     default int waitingBytes() { return 0; }
 
-    /** A whole small shard. The payloads, in order, are the entry's; the writer releases them. */
+    /** References that are the entry's; the writer releases them. */
+    default List<Payload> data() { return List.of(); }
+
+    /** Makes a shard exist. */
+    sealed interface Write extends LogEntry {
+        int shardCrc();
+
+        long length();
+    }
+
+    /** A whole small shard, in payloads that follow each other. */
     record Put(ShardId shard, CodingScheme scheme, Bytes manifest, CrcList granuleCrcs, int shardCrc,
-            List<Payload> data) implements LogEntry {
+            List<Payload> data) implements Write {
+        @Override
+        public long length() { return waitingBytes(); }
+
         @Override
         public int waitingBytes() {
             int total = 0;
@@ -32,12 +45,21 @@ public sealed interface LogEntry {
     /** The file of a large shard is whole and synced. */
     record Complete(ShardId shard, CodingScheme scheme, Bytes manifest, CrcList granuleCrcs, int shardCrc, long length, long fileNumber)
             implements
-                LogEntry {}
+                Write {}
 
     record Delete(ShardId shard) implements LogEntry {}
 
-    /** The shard at the place of seen is damaged and set aside. */
-    record Quarantine(ShardId shard, IndexEntry seen) implements LogEntry {}
+    /** A write that takes the place of the shard with that sequence, which is damaged; of no other. */
+    record Replace(long damagedSequence, Write write) implements LogEntry {
+        @Override
+        public ShardId shard() { return write.shard(); }
+
+        @Override
+        public int waitingBytes() { return write.waitingBytes(); }
+
+        @Override
+        public List<Payload> data() { return write.data(); }
+    }
 
     /** A record of an older segment, whole, to be kept although that segment goes. */
     record Copy(RecordHeader header, IndexEntry source, ByteBuffer record) implements LogEntry {

@@ -39,11 +39,7 @@ public final class LogWriter implements AutoCloseable {
     private static final long IDLE_MILLIS = 10_000;
 
     private record Waiting(LogEntry entry, CompletableFuture<LogOutcome> outcome) {
-        void release() {
-            if (entry instanceof LogEntry.Put put) {
-                put.data().forEach(Payload::release);
-            }
-        }
+        void release() { entry.data().forEach(Payload::release); }
     }
 
     /** Nothing to write: only ends a wait for work. */

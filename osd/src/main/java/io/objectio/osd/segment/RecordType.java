@@ -10,7 +10,7 @@ public enum RecordType {
     LARGE(2),
     /** The shard is deleted. */
     TOMBSTONE(3),
-    /** The shard was found damaged and set aside; its id may be written again. */
+    /** The shard is lost, and its id may be written again. Read, and no longer written (docs/decisions/0016). */
     QUARANTINED(4),
     /** The index on disk covers everything before this; shard id, length and CRCs are zero. Replay passes over it. */
     CHECKPOINT(5);

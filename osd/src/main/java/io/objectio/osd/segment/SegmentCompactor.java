@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>The order that a crash may cut anywhere: copies durable, index flushed past the segment, segment unlinked, directory synced. A copy that
  * a crash leaves beside its source is the same shard with the same sequence. A segment with damage in it is left alone: what is damaged is
- * quarantined first. Readers that hold the segment go on. One at a time on a disk.
+ * replaced first. Readers that hold the segment go on. One at a time on a disk.
  */
 public final class SegmentCompactor {
     /** What became of it. */

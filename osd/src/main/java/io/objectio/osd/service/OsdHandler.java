@@ -2,7 +2,6 @@ package io.objectio.osd.service;
 
 import io.objectio.common.checksum.Crc;
 import io.objectio.common.id.DiskId;
-import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Scheduler;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskState;
@@ -18,15 +17,13 @@ import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.RpcException;
 import io.objectio.protocol.rpc.RpcHandler;
 import io.objectio.protocol.rpc.RpcPeer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
  * Answers every request to an OSD. A damaged shard is answered CORRUPT and left where it is: its good granules may be the last source of a
- * blob, so it is put aside only by the repair that has its bytes at hand.
+ * blob, so it is replaced only by the repair that has its bytes at hand.
  *
  * <p>Threads: event loops call; nothing waits. Ownership: a request's payload goes to the store or is released here, in every outcome.
  */
@@ -110,9 +107,6 @@ public final class OsdHandler implements RpcHandler {
             case OsdRequest.DescribeShard(_, var shard) -> store.describe(shard).thenApply(Reasons::of);
             case OsdRequest.RebuildShards rebuild -> rebuild(store, rebuild);
             case OsdRequest.SumBlob sum -> services.rebuilder().sum(sum);
-            case OsdRequest.QuarantineShards(_, var shards) -> shards.isEmpty() || shards.size() > MAX_VERIFY
-                    ? done(badCount("QuarantineShards", shards.size(), MAX_VERIFY))
-                    : quarantine(store, shards);
             case OsdRequest.ReadShards(_, var shards) -> shards.isEmpty() || shards.size() > OsdRequest.MAX_READ_SHARDS
                     ? done(badCount("ReadShards", shards.size(), OsdRequest.MAX_READ_SHARDS))
                     : store.readSmall(shards).thenApply(Reasons::of);
@@ -128,19 +122,6 @@ public final class OsdHandler implements RpcHandler {
         return services.rebuilder().rebuild(store, request.blobs())
                 .map(results -> results.<OsdResponse>thenApply(list -> new OsdResponse.Rebuilt(list, foreground.now())))
                 .orElseGet(() -> done(new Refused(Reason.BUSY, "this OSD has as many rebuilds as it takes at once")));
-    }
-
-    private static CompletableFuture<OsdResponse> quarantine(DiskStore store, List<ShardId> shards) {
-        CompletableFuture<List<OsdResponse.QuarantineOutcome>> outcomes = done(List.of());
-        for (ShardId shard : shards) {
-            // one after another: the disk's maintenance has one thread
-            outcomes = outcomes.thenCompose(before -> store.quarantine(shard).thenApply(result -> {
-                List<OsdResponse.QuarantineOutcome> all = new ArrayList<>(before);
-                all.add(Reasons.of(result));
-                return all;
-            }));
-        }
-        return outcomes.thenApply(OsdResponse.Quarantined::new);
     }
 
     /** background: another OSD rebuilds or compares, and may wait. */
@@ -172,7 +153,7 @@ public final class OsdHandler implements RpcHandler {
             case GATEWAY -> switch (request) {
                 case WriteCell _,OsdRequest.AbandonShard _,ReadCell _,OsdRequest.VerifyShards _,OsdRequest.ListShards _,OsdRequest.DescribeShard _ ->
                     true;
-                case OsdRequest.DeleteShards _,OsdRequest.RebuildShards _,OsdRequest.QuarantineShards _,OsdRequest.ControlDisk _,OsdRequest.ArmFault _,OsdRequest.ControlScrub _,OsdRequest.ReadShards _,OsdRequest.SumBlob _ ->
+                case OsdRequest.DeleteShards _,OsdRequest.RebuildShards _,OsdRequest.ControlDisk _,OsdRequest.ArmFault _,OsdRequest.ControlScrub _,OsdRequest.ReadShards _,OsdRequest.SumBlob _ ->
                     false;
             };
             case OSD, REPAIR -> !ofMeta(request);

@@ -2,15 +2,12 @@ package io.objectio.osd.service;
 
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.store.DeleteResult;
-import io.objectio.osd.store.QuarantineResult;
 import io.objectio.osd.store.ShardLookup;
 import io.objectio.osd.store.ShardRead;
 import io.objectio.osd.store.ShardVerification;
 import io.objectio.osd.store.ShardsRead;
 import io.objectio.osd.store.WriteResult;
 import io.objectio.protocol.osd.OsdResponse;
-import io.objectio.protocol.osd.OsdResponse.QuarantineOutcome;
-import io.objectio.protocol.osd.OsdResponse.QuarantineState;
 import io.objectio.protocol.osd.OsdResponse.Reason;
 import io.objectio.protocol.osd.OsdResponse.Refused;
 import io.objectio.protocol.osd.OsdResponse.ShardCheck;
@@ -85,18 +82,6 @@ public final class Reasons {
                 new Refused(Reason.CORRUPT, String.format("%s: crc should be %08x and is %08x: %s", shard, expected, actual, what));
             case ShardLookup.Unavailable(_, var state, var cause) -> unavailable(state, cause);
             case ShardLookup.Busy(var shard) -> new Refused(Reason.BUSY, "the read queue is full, " + shard + " was not read");
-        };
-    }
-
-    static QuarantineOutcome of(QuarantineResult result) {
-        return switch (result) {
-            case QuarantineResult.Quarantined(var shard, var file) -> new QuarantineOutcome(shard, QuarantineState.QUARANTINED, file);
-            case QuarantineResult.Intact(var shard) -> new QuarantineOutcome(shard, QuarantineState.INTACT, "");
-            case QuarantineResult.Absent(var shard) -> new QuarantineOutcome(shard, QuarantineState.ABSENT, "");
-            case QuarantineResult.Busy(var shard) ->
-                new QuarantineOutcome(shard, QuarantineState.NOT_DONE, "the disk's maintenance is busy");
-            case QuarantineResult.Unavailable(var shard, var state, var cause) ->
-                new QuarantineOutcome(shard, QuarantineState.NOT_DONE, "disk is " + state + ": " + cause);
         };
     }
 

@@ -150,7 +150,7 @@ final class CompactionRunner {
                     yield new CompactionResult.Compacted(segment, records, bytes, freed);
                 }
                 case SegmentCompactor.Result.Skipped(String why) -> {
-                    // A damaged one waits for scrub and quarantine; other reasons pass.
+                    // A damaged one waits for scrub and repair; other reasons pass.
                     log.debug("segment not compacted disk={} segment={} why={}", disk, segment, why);
                     passedOver.add(segment);
                     yield new CompactionResult.Skipped(segment, why);

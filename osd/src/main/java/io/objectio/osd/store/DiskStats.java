@@ -15,5 +15,5 @@ import java.util.Optional;
  * @param errorCount    I/O errors and damaged shards since open
  */
 public record DiskStats(DiskState state, String stateCause, long totalBytes, long freeBytes, long reserveBytes, long reservedBytes,
-        long usedBytes, long shardCount, long logBytes, long quarantinedCount, long errorCount, Optional<String> lastError, int openWrites,
+        long usedBytes, long shardCount, long logBytes, long errorCount, Optional<String> lastError, int openWrites,
         long readsServed, long writesServed) {}

@@ -37,7 +37,8 @@ public interface DiskStore extends AutoCloseable {
     /**
      * Begins a shard that comes cell by cell. The write belongs to owner (a connection): {@link #abandonAll} ends all of an owner's.
      *
-     * <p>A shard of the id may exist already: that is found out at {@link ShardWrite#finish}, where the bytes can be compared.
+     * <p>A shard of the id may exist already: that is found out at {@link ShardWrite#finish}, where the bytes can be compared. Here and in
+     * {@link #put} it is then read: an intact one stays, a damaged one is replaced in one step, and its bytes go to quarantine/.
      */
     WriteOpening openShardWrite(Object owner, ShardHead head);
 
@@ -82,12 +83,6 @@ public interface DiskStore extends AutoCloseable {
 
     /** Deletes; one result per shard in the order given. What is absent is Deleted: deleting any number of times is fine. */
     CompletableFuture<List<DeleteResult>> delete(List<ShardId> shards);
-
-    /**
-     * Puts a damaged shard aside: its bytes as found go to quarantine/, and the id may be written again. Until then reads of it are Corrupt.
-     * The shard is verified first, and an intact one is left alone (so two reporters do no harm).
-     */
-    CompletableFuture<QuarantineResult> quarantine(ShardId shard);
 
     /** Shards by id, greater than after, at most limit (1 to 10,000): a page of the inventory, with what is lost of it. */
     CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit);

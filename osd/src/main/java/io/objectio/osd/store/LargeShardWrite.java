@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class LargeShardWrite implements ShardWrite {
     /** What a write needs of its store. */
     record Surroundings(DiskIo io, DiskLayout layout, LargeDirectories directories, DiskHealth health, Semaphore cells,
-            Function<LogEntry, CompletableFuture<WriteResult>> appendToLog) {}
+            Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog) {}
 
     private static final Logger log = LoggerFactory.getLogger(LargeShardWrite.class);
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * The store of one disk over log, files and index. Opened by {@link DiskStoreOpener}.
  *
  * <p>Threads of a disk: the log's writer; read threads; file threads (large shards); one each for feeding the index, making segments,
- * maintenance (checkpoint, quarantine), compaction and the watch. Each has a bound, and a hung one takes nothing else with it.
+ * maintenance (checkpoints, notes), compaction and the watch. Each has a bound, and a hung one takes nothing else with it.
  */
 final class LogDiskStore implements DiskStore {
     private static final Logger log = LoggerFactory.getLogger(LogDiskStore.class);
@@ -31,7 +31,6 @@ final class LogDiskStore implements DiskStore {
     private final DiskIdentity identity;
     private final ReplayStatus replayStatus;
     private final StoreGate gate;
-    private final ShardReader reader;
     private final ShardReads reads;
     private final CachedShards cached;
     private final ShardWrites writes;
@@ -45,12 +44,13 @@ final class LogDiskStore implements DiskStore {
         this.gate = new StoreGate(parts.health());
         this.compaction = new CompactionRunner(identity.disk().toString(), parts.log(), parts.health(), parts.compaction(),
                 config.compactionBytesPerSecond(), parts.ticker());
-        this.writes = new ShardWrites(parts, gate, config, firstFileNumber, compaction::deleted);
-        this.upkeep = new StoreUpkeep(parts, gate, config, identity, writes, compaction);
         this.cached = new CachedShards(parts.ticker());
-        this.reader = new ShardReader(parts, config.maxCachedHeads(), upkeep::present, cached);
+        ShardReader reader = new ShardReader(parts, config.maxCachedHeads(), this::present, cached);
         this.reads = new ShardReads(parts, gate, reader,
-                new Inventory(parts.io(), parts.layout(), parts.log(), upkeep::present));
+                new Inventory(parts.io(), parts.layout(), parts.log(), this::present));
+        this.writes = new ShardWrites(parts, gate, new ShardCommits(parts, gate, reads, new Quarantine(parts, cached)), config,
+                firstFileNumber, compaction::deleted);
+        this.upkeep = new StoreUpkeep(parts, gate, config, identity, writes, compaction);
     }
 
     @Override
@@ -113,20 +113,6 @@ final class LogDiskStore implements DiskStore {
     public CompletableFuture<Boolean> checkpoint() { return upkeep.checkpoint(); }
 
     @Override
-    public CompletableFuture<QuarantineResult> quarantine(ShardId shard) {
-        Optional<QuarantineResult> refused = gate.unlessDeleting((state, why) -> new QuarantineResult.Unavailable(shard, state, why));
-        if (refused.isPresent()) {
-            return CompletableFuture.completedFuture(refused.get());
-        }
-        Quarantine quarantine = new Quarantine(parts.io(), parts.layout(), parts.log(), parts.health(), reader);
-        return parts.maintenance()
-                .<QuarantineResult>submit(() -> quarantine.setAside(shard),
-                        why -> new QuarantineResult.Unavailable(shard, gate.state(), why))
-                .orElseGet(() -> CompletableFuture.completedFuture(new QuarantineResult.Busy(shard)))
-                .whenComplete((_, _) -> cached.forget(shard));
-    }
-
-    @Override
     public CompletableFuture<Optional<Bytes>> note(String name) {
         return parts.maintenance().<Optional<Bytes>>submit(() -> readNote(name), _ -> Optional.empty())
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
@@ -186,7 +172,7 @@ final class LogDiskStore implements DiskStore {
         var space = parts.space().space();
         return new DiskStats(gate.state(), gate.cause(), space.totalBytes(), space.freeBytes(), parts.space().reserveBytes(),
                 parts.space().promised(),
-                totals.shardBytes(), totals.shardCount(), parts.log().totalBytes(), totals.quarantinedCount(), parts.errors().count(),
+                totals.shardBytes(), totals.shardCount(), parts.log().totalBytes(), parts.errors().count(),
                 parts.errors().last(), writes.open().count(), reads.served(), writes.served());
     }
 

@@ -2,127 +2,80 @@ package io.objectio.osd.store;
 
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskFile;
-import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIo;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.index.IndexEntry;
-import io.objectio.osd.index.IndexException;
-import io.objectio.osd.segment.LogEntry;
-import io.objectio.osd.segment.LogOutcome;
 import io.objectio.osd.segment.SegmentReader;
-import io.objectio.osd.segment.ShardLog;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Sets a damaged shard aside. A small one's record is copied to quarantine/ as it is and then the QUARANTINED record is appended; a large
- * one's file is moved there after the record is durable (a crash between the two leaves an orphan, which the next start deals with).
+ * Keeps the bytes of a damaged shard for people to look at, after it was replaced: a small one's record is copied to quarantine/, a large one's file is moved
+ * there. The store needs nothing of it: a file that stays where it was is an orphan, which the next start deals with. Any thread.
  */
 final class Quarantine {
-    private final DiskIo io;
-    private final DiskLayout layout;
-    private final ShardLog log;
-    private final DiskHealth health;
-    private final ShardReader reader;
+    private static final Logger log = LoggerFactory.getLogger(Quarantine.class);
 
-    Quarantine(DiskIo io, DiskLayout layout, ShardLog log, DiskHealth health, ShardReader reader) {
-        this.io = io;
-        this.layout = layout;
-        this.log = log;
-        this.health = health;
-        this.reader = reader;
+    private final StoreParts parts;
+    private final CachedShards cached;
+
+    Quarantine(StoreParts parts, CachedShards cached) {
+        this.parts = parts;
+        this.cached = cached;
     }
 
-    QuarantineResult setAside(ShardId shard) {
+    /** Ends with whether anything was kept. */
+    CompletableFuture<Boolean> keep(ShardId shard, IndexEntry damaged) {
+        cached.forget(shard);
+        return parts.files().submit(() -> keepNow(shard, damaged), _ -> false).orElseGet(() -> CompletableFuture.completedFuture(false));
+    }
+
+    private boolean keepNow(ShardId shard, IndexEntry damaged) {
+        Path to = parts.layout().quarantine().resolve(DiskLayout.name(shard) + String.format("-%016x", damaged.sequence()));
         try {
-            Optional<IndexEntry> entry = log.table().find(shard);
-            if (entry.isEmpty()) {
-                return new QuarantineResult.Absent(shard);
+            boolean kept = damaged.kind() == IndexEntry.Kind.SHARD ? copyRecord(damaged, to) : moveFile(shard, damaged, to);
+            if (kept) {
+                parts.io().syncDirectory(parts.layout().quarantine());
             }
-            if (!entry.get().live()) {
-                return new QuarantineResult.Quarantined(shard, "");
-            }
-            switch (reader.verify(shard)) {
-                case ShardVerification.Intact _ -> {
-                    return new QuarantineResult.Intact(shard);
-                }
-                case ShardVerification.Absent _ -> {
-                    return new QuarantineResult.Absent(shard);
-                }
-                case ShardVerification.Busy _ -> {
-                    return new QuarantineResult.Busy(shard);
-                }
-                case ShardVerification.Unavailable(_, var state, String cause) -> {
-                    return new QuarantineResult.Unavailable(shard, state, cause);
-                }
-                case ShardVerification.Corrupt _ -> {
-                    return setAside(shard, entry.get());
-                }
-            }
-        } catch (IndexException e) {
-            return new QuarantineResult.Unavailable(shard, health.state(), String.valueOf(e.getMessage()));
+            log.info("damaged shard replaced shard={} kept={}", shard, kept ? to : "nothing");
+            return kept;
         } catch (DiskIoException e) {
-            health.writeFailed(e);
-            return new QuarantineResult.Unavailable(shard, health.state(), String.valueOf(e.getMessage()));
+            log.warn("damaged shard replaced, and its bytes not kept shard={} path={}", shard, to, e);
+            parts.health().writeFailed(e);
+            return false;
         }
     }
 
-    private QuarantineResult setAside(ShardId shard, IndexEntry entry) throws DiskIoException {
-        String name = DiskLayout.name(shard) + String.format("-%016x", entry.sequence());
-        Path kept = layout.quarantine().resolve(name);
-        boolean small = entry.kind() == IndexEntry.Kind.SHARD;
-        boolean readable = !small || copyRecord(entry, kept);
-        Optional<CompletableFuture<LogOutcome>> outcome = log.submit(new LogEntry.Quarantine(shard, entry));
-        if (outcome.isEmpty()) {
-            return new QuarantineResult.Busy(shard);
+    private boolean moveFile(ShardId shard, IndexEntry damaged, Path to) throws DiskIoException {
+        Path file = parts.layout().largeFile(shard, damaged.fileNumber());
+        boolean there = parts.io().identify(file).isPresent();
+        if (there) {
+            parts.io().rename(file, to);
         }
-        switch (outcome.get().join()) {
-            case LogOutcome.Done _ -> {
-                Path file = layout.largeFile(shard, entry.fileNumber());
-                if (!small && io.identify(file).isPresent()) {
-                    io.rename(file, kept);
-                    io.syncDirectory(layout.quarantine());
-                }
-                return new QuarantineResult.Quarantined(shard, readable ? name : "");
-            }
-            case LogOutcome.Nothing(Optional<IndexEntry> present) -> {
-                return present.isEmpty() ? new QuarantineResult.Absent(shard) : new QuarantineResult.Busy(shard);
-            }
-            case LogOutcome.Different _ -> throw new IllegalStateException("a quarantine compares no bytes");
-            case LogOutcome.NoSpace(String why) -> {
-                return new QuarantineResult.Unavailable(shard, health.state(), why);
-            }
-            case LogOutcome.Refused(String why) -> {
-                return new QuarantineResult.Unavailable(shard, health.state(), why);
-            }
-            case LogOutcome.Unknown(String why) -> {
-                return new QuarantineResult.Unavailable(shard, health.state(), why);
-            }
-        }
+        return there;
     }
 
     /** False if there is nothing to keep, as on a bad sector. */
-    private boolean copyRecord(IndexEntry entry, Path kept) throws DiskIoException {
-        if (io.identify(kept).isPresent()) {
-            return true;
-        }
-        ByteBuffer bytes = ByteBuffer.allocateDirect(SegmentReader.headLength(entry) + (int) entry.dataLength());
+    private boolean copyRecord(IndexEntry damaged, Path to) throws DiskIoException {
+        ByteBuffer bytes = ByteBuffer.allocateDirect(SegmentReader.headLength(damaged) + (int) damaged.dataLength());
         try {
-            if (log.reader().readRaw(entry, 0, bytes).isEmpty()) {
+            if (parts.log().reader().readRaw(damaged, 0, bytes).isEmpty()) {
                 return false;
             }
         } catch (DiskIoException e) {
-            health.readFailed(e);
+            parts.health().readFailed(e);
             return false;
         }
-        try (DiskFile file = io.open(kept, DiskIo.Mode.CREATE_NEW)) {
-            file.write(bytes.flip(), 0);
-            file.sync();
+        if (parts.io().identify(to).isEmpty()) {
+            try (DiskFile file = parts.io().open(to, DiskIo.Mode.CREATE_NEW)) {
+                file.write(bytes.flip(), 0);
+                file.sync();
+            }
         }
-        io.syncDirectory(layout.quarantine());
         return true;
     }
 }

@@ -1,6 +1,5 @@
 package io.objectio.osd.store;
 
-import io.objectio.common.buffer.Payload;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskState;
@@ -18,25 +17,26 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ShardWrites {
     private final StoreParts parts;
     private final StoreGate gate;
+    private final ShardCommits commits;
     private final OpenWrites openWrites;
     private final LargeShardWrite.Surroundings largeSurroundings;
     private final AtomicLong fileNumbers;
     private final Runnable deleted;
-    private final AtomicLong served = new AtomicLong();
 
     /** deleted: run after each deletion that the log has. */
-    ShardWrites(StoreParts parts, StoreGate gate, DiskStoreConfig config, long firstFileNumber, Runnable deleted) {
+    ShardWrites(StoreParts parts, StoreGate gate, ShardCommits commits, DiskStoreConfig config, long firstFileNumber, Runnable deleted) {
         this.parts = parts;
         this.gate = gate;
+        this.commits = commits;
         this.deleted = deleted;
         this.openWrites = new OpenWrites(config.maxOpenWrites());
         this.fileNumbers = new AtomicLong(firstFileNumber);
         this.largeSurroundings = new LargeShardWrite.Surroundings(parts.io(), parts.layout(),
                 new LargeDirectories(parts.io(), parts.layout()),
-                parts.health(), new Semaphore(config.maxQueuedCells()), this::appendToLog);
+                parts.health(), new Semaphore(config.maxQueuedCells()), commits::commit);
     }
 
-    long served() { return served.get(); }
+    long served() { return commits.served(); }
 
     OpenWrites open() { return openWrites; }
 
@@ -60,48 +60,8 @@ final class ShardWrites {
             put.bytes().release();
             return CompletableFuture.completedFuture(bad.get());
         }
-        return appendToLog(new LogEntry.Put(head.shard(), head.scheme(), head.manifest(), put.granuleCrcs(), put.shardCrc(),
+        return commits.commit(new LogEntry.Put(head.shard(), head.scheme(), head.manifest(), put.granuleCrcs(), put.shardCrc(),
                 List.of(put.bytes())));
-    }
-
-    private CompletableFuture<WriteResult> appendToLog(LogEntry entry) {
-        Optional<CompletableFuture<LogOutcome>> outcome = parts.log().submit(entry);
-        if (outcome.isEmpty()) {
-            if (entry instanceof LogEntry.Put put) {
-                put.data().forEach(Payload::release);
-            }
-            return CompletableFuture.completedFuture(new WriteResult.Busy(entry.shard(), "the log's queue is full"));
-        }
-        return outcome.get().thenApply(done -> written(entry, done));
-    }
-
-    private WriteResult written(LogEntry entry, LogOutcome outcome) {
-        ShardId shard = entry.shard();
-        long length;
-        int crc;
-        switch (entry) {
-            case LogEntry.Put put -> {
-                length = put.waitingBytes();
-                crc = put.shardCrc();
-            }
-            case LogEntry.Complete large -> {
-                length = large.length();
-                crc = large.shardCrc();
-            }
-            case LogEntry.Delete _,LogEntry.Quarantine _,LogEntry.Copy _,LogEntry.Checkpoint _ ->
-                throw new IllegalStateException(entry + " is no write");
-        }
-        return switch (outcome) {
-            case LogOutcome.Done _ -> {
-                served.incrementAndGet();
-                yield new WriteResult.Stored(shard, length, crc, false);
-            }
-            case LogOutcome.Nothing _ -> new WriteResult.Stored(shard, length, crc, true);
-            case LogOutcome.Different(IndexEntry present) -> new WriteResult.DifferentBytes(shard, present.shardCrc(), crc);
-            case LogOutcome.NoSpace _ -> new WriteResult.Full(shard, parts.space().space().freeBytes(), length);
-            case LogOutcome.Refused(String why) -> new WriteResult.Unavailable(shard, gate.state(), why);
-            case LogOutcome.Unknown(String why) -> new WriteResult.Indeterminate(shard, gate.state(), why);
-        };
     }
 
     /** files: the threads that write the file of a large shard. */
@@ -122,7 +82,7 @@ final class ShardWrites {
         }
         ShardWrite write = large
                 ? openLarge(owner, head, files)
-                : new SmallShardWrite(head, this::appendToLog, ended -> openWrites.leave(owner, ended));
+                : new SmallShardWrite(head, commits::commit, ended -> openWrites.leave(owner, ended));
         openWrites.add(owner, write);
         return new WriteOpening.Opened(write);
     }

@@ -15,12 +15,12 @@ import java.util.function.Function;
 final class SmallShardWrite implements ShardWrite {
     private final ShardHead head;
     private final CellCheck check;
-    private final Function<LogEntry, CompletableFuture<WriteResult>> appendToLog;
+    private final Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog;
     private final Consumer<ShardWrite> onEnd;
     private final List<Payload> cells = new ArrayList<>();
     private Optional<WriteResult> ended = Optional.empty();
 
-    SmallShardWrite(ShardHead head, Function<LogEntry, CompletableFuture<WriteResult>> appendToLog, Consumer<ShardWrite> onEnd) {
+    SmallShardWrite(ShardHead head, Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog, Consumer<ShardWrite> onEnd) {
         this.head = head;
         this.check = new CellCheck(head);
         this.appendToLog = appendToLog;

@@ -1,5 +1,6 @@
 package io.objectio.osd.rebuild;
 
+import java.nio.file.Path;
 import static io.objectio.osd.rebuild.RebuildFixture.only;
 import static io.objectio.osd.rebuild.RebuildFixture.without;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +16,6 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,16 +36,16 @@ class NeededPartsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {IN_THE_LOG, IN_FILES})
-    @DisplayName("R27: the power is cut at each change of a damaged shard's disk; the same request then makes it and the missing one")
+    @DisplayName("R27: the power is cut at each change of a disk whose damaged shard is mended out of its own parts; nothing is lost")
     void survivesAPowerCutAtAnyStep(int length) throws Exception {
         RebuildFixture.Node node = cluster.nodes.getFirst();
         for (int cut = 1;; cut++) {
             Blob blob = withoutSpare(cut, length);
-            failCalls(_ -> node.io.powerIsCut());
             node.io.cutPowerAt(cut);
-            RebuildResult _ = mendAndMake(blob);
+            RebuildResult result = cluster.one(0, cluster.wanted(blob, without(0, 5), cluster.at(0, 0)));
             if (!node.io.powerIsCut()) {
                 node.io.cutPowerAt(Long.MAX_VALUE);
+                assertThat(only(result)).isInstanceOf(TargetResult.Placed.class);
                 assertThat(cut).as("steps that were cut").isGreaterThan(4);
                 return;
             }
@@ -54,23 +54,16 @@ class NeededPartsTest {
         }
     }
 
-    @Test
-    @DisplayName("R27: a damaged shard is not put aside when the missing one could not be written")
-    void keepsThemWhileTheMissingOneIsNotDurable() throws Exception {
-        Blob blob = withoutSpare(1, IN_THE_LOG);
+    @ParameterizedTest
+    @ValueSource(ints = {IN_THE_LOG, IN_FILES})
+    @DisplayName("R27: a damaged shard at another OSD keeps its good parts when the last cell of its successor never comes")
+    void keepsThemUntilTheirSuccessorIsDurable(int length) throws Exception {
+        Blob blob = withoutSpare(1, length);
         failCalls(request -> request instanceof OsdRequest.WriteCell cell && cell.seal().isPresent());
 
-        assertThat(mendAndMake(blob).targets()).hasOnlyElementsOfType(TargetResult.Failed.class);
-
-        assertBothAreMade(blob);
-    }
-
-    @Test
-    @DisplayName("R27: a damaged shard is not mended by itself out of its own parts")
-    void keepsThemWhereNothingElseIsMade() throws Exception {
-        Blob blob = withoutSpare(1, IN_THE_LOG);
-
-        assertThat(only(cluster.one(0, cluster.wanted(blob, without(0, 5), cluster.at(0, 0))))).isInstanceOf(TargetResult.Failed.class);
+        assertThat(cluster.one(0, cluster.wanted(blob, without(0, 1, 5), cluster.at(0, 0), cluster.at(1, 1))).targets())
+                .hasExactlyElementsOfTypes(TargetResult.Placed.class, TargetResult.Failed.class);
+        assertThat(cluster.nodes.get(1).io.list(Path.of("/disk/quarantine"))).isEmpty();
 
         assertBothAreMade(blob);
     }
@@ -90,13 +83,10 @@ class NeededPartsTest {
                 : Optional.empty();
     }
 
-    private RebuildResult mendAndMake(Blob blob) throws Exception {
-        return cluster.one(0, cluster.wanted(blob, without(0, 5), cluster.at(0, 0), cluster.at(5, 5)));
-    }
-
     private void assertBothAreMade(Blob blob) throws Exception {
         failCalls(_ -> false);
-        assertThat(mendAndMake(blob).targets()).noneMatch(TargetResult.Failed.class::isInstance);
+        assertThat(cluster.one(0, cluster.wanted(blob, without(0, 5), cluster.at(0, 0), cluster.at(5, 5))).targets())
+                .noneMatch(TargetResult.Failed.class::isInstance);
         cluster.assertHolds(0, blob, 0);
         cluster.assertHolds(5, blob, 5);
     }

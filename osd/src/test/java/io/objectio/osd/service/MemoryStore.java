@@ -17,7 +17,6 @@ import io.objectio.osd.store.DeleteResult;
 import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStats;
 import io.objectio.osd.store.DiskStore;
-import io.objectio.osd.store.QuarantineResult;
 import io.objectio.osd.store.ReplayStatus;
 import io.objectio.osd.store.SegmentFigures;
 import io.objectio.osd.store.ShardEntry;
@@ -281,9 +280,6 @@ public final class MemoryStore implements DiskStore {
     }
 
     @Override
-    public CompletableFuture<QuarantineResult> quarantine(ShardId shard) { throw new AssertionError("only repair puts shards aside"); }
-
-    @Override
     public CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit) {
         return done((after.isPresent() ? shards.tailMap(after.get(), false) : shards).values().stream().limit(limit)
                 .map(stored -> new ShardEntry(stored.head().shard(), stored.bytes().length(), stored.crc(),
@@ -310,7 +306,7 @@ public final class MemoryStore implements DiskStore {
 
     @Override
     public DiskStats stats() {
-        return new DiskStats(state, stateCause, 1000, 600, 50, 0, 400, shards.size(), 0, 0, 0, Optional.empty(), writing.size(), 0, 0);
+        return new DiskStats(state, stateCause, 1000, 600, 50, 0, 400, shards.size(), 0, 0, Optional.empty(), writing.size(), 0, 0);
     }
 
     @Override

@@ -434,7 +434,6 @@ class OsdHandlerTest {
             assertRefused(request, new RpcPeer(RpcPeer.Role.CLIENT, "AK", 5));
         }
         assertRefused(new OsdRequest.DeleteShards(DISK, List.of(shard(1))), GATEWAY);
-        assertRefused(new OsdRequest.QuarantineShards(DISK, List.of(shard(1))), GATEWAY);
         assertRefused(new OsdRequest.RebuildShards(DISK, List.of()), GATEWAY);
         assertRefused(new OsdRequest.ControlScrub(DISK, OsdRequest.ScrubOrder.STATUS), GATEWAY);
         assertThat(store.shards).isEmpty();

@@ -89,7 +89,7 @@ class CheckpointTest {
                 long replayed = -1;
                 for (int look = 1; look <= LOOKS && replayed != expected; look++) {
                     store.tick();
-                    assertThat(store.quarantine(Shards.id(Long.MAX_VALUE)).join()).as("runs behind a checkpoint that is due").isNotNull();
+                    assertThat(store.note("none").join()).as("runs behind a checkpoint that is due").isEmpty();
                     Trees.copy(root, copy.resolve("look" + look));
                     replayed = replayedBy(copy.resolve("look" + look), memory, config, count);
                 }

@@ -244,7 +244,7 @@ class DiskStoreTest {
     }
 
     @Test
-    void flippedByteIsNeverServedIsQuarantinedAndMayBeWrittenAgain() throws Exception {
+    void flippedByteIsNeverServedAndTheNextWriteReplacesIt() throws Exception {
         DiskStore store = open();
         ByteBuffer small = Shards.bytes(1, 150_000);
         ByteBuffer large = Shards.bytes(2, 2 << 20);
@@ -266,15 +266,14 @@ class DiskStoreTest {
                 assertThat(corrupt.expectedCrc()).isEqualTo(Crc.of(bytes));
                 assertThat(corrupt.actualCrc()).isNotEqualTo(Crc.of(bytes));
             });
-            QuarantineResult aside = again.quarantine(shard).join();
-            assertThat(aside).isInstanceOf(QuarantineResult.Quarantined.class);
-            assertThat(root.resolve("quarantine").resolve(((QuarantineResult.Quarantined) aside).file())).exists();
-            assertThat(again.read(shard, 0, 1).join()).isInstanceOf(ShardRead.Corrupt.class);
-            assertThat(writeInCells(again, shard, bytes, 256 << 10)).isInstanceOf(WriteResult.Stored.class);
+            assertThat(writeInCells(again, shard, bytes, 256 << 10))
+                    .isEqualTo(new WriteResult.Stored(shard, bytes.remaining(), Crc.of(bytes), false));
             assertReads(again, shard, bytes);
-            assertThat(again.quarantine(shard).join()).isEqualTo(new QuarantineResult.Intact(shard));
+            assertThat(writeInCells(again, shard, bytes, 256 << 10))
+                    .isEqualTo(new WriteResult.Stored(shard, bytes.remaining(), Crc.of(bytes), true));
         }
-        assertThat(again.stats().quarantinedCount()).isZero();
+        assertThat(Trees.files(root.resolve("quarantine"))).hasSize(2);
+        assertThat(Trees.files(root.resolve("large"))).hasSize(1);
         assertThat(again.stats().shardCount()).isEqualTo(2);
     }
 
@@ -290,7 +289,6 @@ class DiskStoreTest {
 
             assertThat(store.read(shard, 0, 1000).join()).isInstanceOf(ShardRead.Corrupt.class);
             assertThat(store.verify(shard).join()).isInstanceOf(ShardVerification.Corrupt.class);
-            assertThat(store.quarantine(shard).join()).isInstanceOf(QuarantineResult.Quarantined.class);
 
             assertThat(store.stats().errorCount()).isEqualTo(errors);
         }
@@ -410,7 +408,6 @@ class DiskStoreTest {
         assertThat(writeInCells(store, Shards.id(3), large, 256 << 10)).isInstanceOf(WriteResult.Unavailable.class);
         assertThat(store.stats().state()).isEqualTo(DiskState.AWAY);
         assertThat(store.read(Shards.id(1), 0, 100).join()).isInstanceOf(ShardRead.Unavailable.class);
-        assertThat(store.quarantine(Shards.id(1)).join()).isInstanceOf(QuarantineResult.Unavailable.class);
         begun.append(Shards.crcs(Shards.id(2), 1 << 20, whole.slice(1 << 20, 1 << 20)), Shards.payload(whole.slice(1 << 20, 1 << 20)))
                 .join();
         assertThat(begun.finish(Crc.of(whole), Bytes.empty()).join()).isInstanceOf(WriteResult.Unavailable.class);

@@ -15,11 +15,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Large shards that are damaged or gone, and faults while they are set aside. */
+/** Large shards that are damaged or gone, and faults while they are replaced. */
 class LargeShardFaultsTest extends FaultyStoreFixture {
     @Test
-    @DisplayName("D20: a power cut at any moment of the quarantine of a large shard leaves it damaged or quarantined, and it can be repaired")
-    void powerCutInTheQuarantineOfALargeShard() throws Exception {
+    @DisplayName("D20: a power cut at any moment of the mending of a large shard leaves its good parts readable")
+    void powerCutInTheMendingOfALargeShard() throws Exception {
         prepareDamagedLargeShard();
         int cuts = 0;
         for (Loss loss : Loss.values()) {
@@ -28,7 +28,7 @@ class LargeShardFaultsTest extends FaultyStoreFixture {
                 MemoryIndexes with = indexes.copy();
                 DiskStore store = open(copy, with);
                 copy.cutPowerAt(at);
-                QuarantineResult result = get(store.quarantine(Shards.id(7)));
+                WriteResult result = get(putLarge(store, 7));
                 boolean cut = copy.powerIsCut();
                 if (!cut) {
                     copy.cutPowerAt(1);
@@ -37,7 +37,7 @@ class LargeShardFaultsTest extends FaultyStoreFixture {
                 copy.powerOn(loss, at);
                 with.crash(at);
                 String when = "loss " + loss + ", cut at " + at;
-                assertRepairable(copy, with, when, result instanceof QuarantineResult.Quarantined);
+                assertRepairable(copy, with, when, result instanceof WriteResult.Stored);
                 cuts += cut ? 1 : 0;
             }
         }
@@ -48,11 +48,10 @@ class LargeShardFaultsTest extends FaultyStoreFixture {
         DiskStore again = open(on, with);
         assertThat(again.stats().state()).as(when).isEqualTo(DiskState.HEALTHY);
         assertThat(again.replayStatus().damage()).as(when).isEmpty();
-        ShardVerification found = verify(again, 7);
-        assertThat(found).as(when).isNotInstanceOf(ShardVerification.Intact.class);
-        if (found instanceof ShardVerification.Corrupt && again.stats().quarantinedCount() == 0) {
-            assertThat(acknowledged).as(when + ": an acknowledged quarantine holds").isFalse();
-            assertThat(get(again.quarantine(Shards.id(7)))).as(when).isInstanceOf(QuarantineResult.Quarantined.class);
+        assertThat(get(again.read(Shards.id(7), 0, 1))).as(when).isInstanceOfSatisfying(ShardRead.Intact.class,
+                good -> good.bytes().release());
+        if (acknowledged) {
+            assertThat(verify(again, 7)).as(when).isInstanceOf(ShardVerification.Intact.class);
         }
         assertThat(get(putLarge(again, 7))).as(when).isInstanceOf(WriteResult.Stored.class);
         assertThat(verify(again, 7)).as(when).isInstanceOf(ShardVerification.Intact.class);
@@ -62,20 +61,20 @@ class LargeShardFaultsTest extends FaultyStoreFixture {
     }
 
     @Test
-    @DisplayName("D20: a full disk in the quarantine of a large shard loses nothing, and it is repaired when there is space")
-    void fullDiskInTheQuarantineOfALargeShard() throws Exception {
+    @DisplayName("D20: a full disk in the mending of a large shard loses nothing, and it is repaired when there is space")
+    void fullDiskInTheMendingOfALargeShard() throws Exception {
         prepareDamagedLargeShard();
         for (Call call : List.of(Call.WRITE, Call.OPEN_NEW, Call.RENAME, Call.SYNC_DIRECTORY)) {
             FaultyDisk copy = disk.copy();
             MemoryIndexes with = indexes.copy();
             DiskStore store = open(copy, with);
             copy.failOn(call, path -> !path.toString().endsWith(".tmp"), 0, DiskIoException.Kind.NO_SPACE, false);
-            QuarantineResult result = get(store.quarantine(Shards.id(7)));
+            WriteResult result = get(putLarge(store, 7));
             copy.noFault();
             assertThat(verify(store, 8)).as("%s: %s", call, result).isInstanceOf(ShardVerification.Intact.class);
             assertThat(store.stats().state()).as("%s: %s", call, result).isNotEqualTo(DiskState.FAILED);
             store.close();
-            assertRepairable(copy, with, "no space for " + call, result instanceof QuarantineResult.Quarantined);
+            assertRepairable(copy, with, "no space for " + call, result instanceof WriteResult.Stored);
         }
     }
 

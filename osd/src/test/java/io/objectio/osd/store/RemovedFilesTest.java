@@ -43,7 +43,6 @@ class RemovedFilesTest extends FaultyStoreFixture {
             assertThat(get(store.list(Optional.empty(), 10))).filteredOn(ShardEntry::lost).extracting(ShardEntry::shard)
                     .containsExactly(Shards.id(1));
             assertThat(verify(store, 2)).isInstanceOf(ShardVerification.Intact.class);
-            assertThat(get(store.quarantine(Shards.id(1)))).isInstanceOf(QuarantineResult.Quarantined.class);
             assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
             assertThat(verify(store, 1)).isInstanceOf(ShardVerification.Intact.class);
         }

@@ -65,6 +65,8 @@ class StoreModelTest {
     private final Map<Long, Shard> stored = new TreeMap<>();
     /** What may be there or not after a crash: the shard that was under way, or the one that was being deleted. */
     private final Map<Long, Shard> uncertain = new HashMap<>();
+    /** The power went while they were mended or deleted; deleted after the start. */
+    private final List<Long> damaged = new ArrayList<>();
     private final AtomicLong mounts = new AtomicLong();
 
     private DiskStore open() throws DiskRefused {
@@ -207,7 +209,7 @@ class StoreModelTest {
         }
     }
 
-    /** A byte of a large file goes bad: never served, set aside, written again. */
+    /** A byte of a large file goes bad: never served; the shard is written again or deleted. */
     private void flipAndRepair(DiskStore store, Random random) throws Exception {
         for (Map.Entry<Long, Shard> one : Map.copyOf(stored).entrySet()) {
             if (one.getValue().length() < DiskStore.LARGE_SHARD_BYTES || disk.powerIsCut()) {
@@ -223,26 +225,30 @@ class StoreModelTest {
             if (!disk.powerIsCut()) {
                 assertThat(verification).isInstanceOf(ShardVerification.Corrupt.class);
             }
-            assertThat(get(store.quarantine(shard))).satisfiesAnyOf(
-                    result -> assertThat(result).isInstanceOf(QuarantineResult.Quarantined.class),
-                    result -> assertThat(disk.powerIsCut()).isTrue());
-            Shard gone = one.getValue();
-            stored.remove(one.getKey());
-            if (!disk.powerIsCut()) {
-                assertThat(get(store.read(shard, 0, 1))).isInstanceOf(ShardRead.Corrupt.class);
+            if (random.nextBoolean() && writeAgain(store, shard, one.getValue().bytes()) instanceof WriteResult.Stored) {
+                return;
             }
-            // Set aside or only damaged, it counts as lost; deleting is the other way out of quarantine.
-            DeleteResult deleted = get(store.delete(List.of(shard))).getFirst();
-            if (!(deleted instanceof DeleteResult.Deleted)) {
+            stored.remove(one.getKey());
+            if (!(get(store.delete(List.of(shard))).getFirst() instanceof DeleteResult.Deleted)) {
                 assertThat(disk.powerIsCut()).isTrue();
-                damaged.put(one.getKey(), gone);
+                damaged.add(one.getKey());
             }
             return;
         }
     }
 
-    /** Known damaged when the power went: never readable, in the list until deleted. */
-    private final Map<Long, Shard> damaged = new HashMap<>();
+    private WriteResult writeAgain(DiskStore store, ShardId shard, ByteBuffer bytes) throws Exception {
+        ShardHead head = Shards.head(shard, bytes.remaining());
+        WriteResult result = switch (store.openShardWrite("owner", head)) {
+            case WriteOpening.Refused(WriteResult why) -> why;
+            case WriteOpening.Opened(ShardWrite write) -> {
+                CompletableFuture<WriteResult> _ = write.append(Shards.crcs(shard, 0, bytes), Shards.payload(bytes));
+                yield get(write.finish(Crc.of(bytes), head.manifest()));
+            }
+        };
+        assertThat(result instanceof WriteResult.Stored || disk.powerIsCut()).as("%s", result).isTrue();
+        return result;
+    }
 
     private static String nameOf(ShardId shard) { return io.objectio.osd.disk.DiskLayout.name(shard); }
 
@@ -254,9 +260,8 @@ class StoreModelTest {
         indexes.crash(seed);
         DiskStore again = open();
         assertThat(again.replayStatus().damage()).isEmpty();
-        for (Map.Entry<Long, Shard> one : damaged.entrySet()) {
-            assertThat(get(again.verify(Shards.id(one.getKey())))).isNotInstanceOf(ShardVerification.Intact.class);
-            assertThat(get(again.delete(List.of(Shards.id(one.getKey())))).getFirst()).isInstanceOf(DeleteResult.Deleted.class);
+        for (long number : damaged) {
+            assertThat(get(again.delete(List.of(Shards.id(number)))).getFirst()).isInstanceOf(DeleteResult.Deleted.class);
         }
         damaged.clear();
         for (Map.Entry<Long, Shard> one : uncertain.entrySet()) {

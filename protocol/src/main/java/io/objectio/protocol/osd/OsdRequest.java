@@ -143,14 +143,6 @@ public sealed interface OsdRequest extends Message {
         public RebuildShards { blobs = List.copyOf(blobs); }
     }
 
-    /**
-     * Puts damaged shards aside: each is read again first, and an intact one is left alone. Only for who has the good bytes at hand, as the
-     * good granules of a damaged shard may be the last source of its blob. At most 256. Answer: Quarantined.
-     */
-    record QuarantineShards(DiskId disk, List<ShardId> shards) implements OsdRequest {
-        public QuarantineShards { shards = List.copyOf(shards); }
-    }
-
     /** Starts, stops or looks at the disk's scrub. A start of a running one and a stop of a stopped one change nothing. Answer: ScrubIs. */
     record ControlScrub(DiskId disk, ScrubOrder order) implements OsdRequest {}
 

@@ -89,22 +89,6 @@ public sealed interface OsdResponse extends Message {
         public Rebuilt { results = List.copyOf(results); }
     }
 
-    /** Per shard, in the order asked. */
-    record Quarantined(List<QuarantineOutcome> outcomes) implements OsdResponse {
-        public Quarantined { outcomes = List.copyOf(outcomes); }
-    }
-
-    /** What became of one shard in QuarantineShards; detail is the file's name under quarantine/, or why it was not done. */
-    record QuarantineOutcome(ShardId shard, QuarantineState state, String detail) {}
-
-    /** The byte form is the ordinal: append only. */
-    enum QuarantineState {
-        /** Set aside: the id may be written again. */
-        QUARANTINED, INTACT, ABSENT,
-        /** The disk is busy, away or failed. */
-        NOT_DONE
-    }
-
     record ScrubIs(ScrubStatus status) implements OsdResponse {}
 
     /**
@@ -175,7 +159,7 @@ public sealed interface OsdResponse extends Message {
         BAD_SEQUENCE,
         /** No such shard here. */
         ABSENT,
-        /** The shard's bytes are damaged; it is reported and quarantined. */
+        /** The shard's bytes are damaged; whoever met it tells repair. */
         CORRUPT,
         /** The OSD lost touch with meta for longer than its lease: no writes until it is back. */
         FENCED,

@@ -1,7 +1,7 @@
 package io.objectio.protocol.wire;
 
 /**
- * The type numbers of all messages. A number is never used again, also not after its message is gone. The high byte is the family:
+ * The type numbers of all messages. A number is never used again, also not after its message is gone (0139, 023b). The high byte is the family:
  * 00 control, 01 OSD requests, 02 OSD responses, 03 meta requests, 04 meta responses, 05 admin requests, 06 admin responses.
  */
 final class MessageTypes {
@@ -20,7 +20,6 @@ final class MessageTypes {
 
     static final int DESCRIBE_SHARD = 0x0137;
     static final int REBUILD_SHARDS = 0x0138;
-    static final int QUARANTINE_SHARDS = 0x0139;
     static final int CONTROL_SCRUB = 0x013b;
     static final int READ_SHARDS = 0x013c;
     static final int ARM_FAULT = 0x013d;
@@ -37,7 +36,6 @@ final class MessageTypes {
     static final int DISK_CONTROLLED = 0x0249;
     static final int DESCRIBED = 0x0239;
     static final int REBUILT = 0x023a;
-    static final int QUARANTINED = 0x023b;
     static final int SCRUB_IS = 0x023d;
     static final int SHARDS_DATA = 0x023e;
     static final int BLOB_SUMMED = 0x023f;

@@ -53,7 +53,6 @@ final class OsdCodecs {
             case OsdRequest.ArmFault _ -> MessageTypes.ARM_FAULT;
             case OsdRequest.DescribeShard _ -> MessageTypes.DESCRIBE_SHARD;
             case OsdRequest.RebuildShards _ -> MessageTypes.REBUILD_SHARDS;
-            case OsdRequest.QuarantineShards _ -> MessageTypes.QUARANTINE_SHARDS;
             case OsdRequest.ControlScrub _ -> MessageTypes.CONTROL_SCRUB;
             case OsdRequest.ReadShards _ -> MessageTypes.READ_SHARDS;
             case OsdRequest.SumBlob _ -> MessageTypes.SUM_BLOB;
@@ -85,7 +84,6 @@ final class OsdCodecs {
             }
             case OsdRequest.DescribeShard(_, var shard) -> out.shard(shard);
             case OsdRequest.RebuildShards(_, var blobs) -> out.list(blobs, RebuildCodec::putBlob);
-            case OsdRequest.QuarantineShards(_, var shards) -> out.list(shards, FieldWriter::shard);
             case OsdRequest.ControlScrub(_, var order) -> Fields.putEnum(out, order);
             case OsdRequest.ReadShards(_, var shards) -> out.list(shards, FieldWriter::shard);
             case OsdRequest.SumBlob sum -> RebuildCodec.putSum(out, sum);
@@ -139,10 +137,6 @@ final class OsdCodecs {
                 DiskId disk = Fields.getDisk(in);
                 yield Optional.of(new OsdRequest.RebuildShards(disk, in.list(RebuildCodec::getBlob)));
             }
-            case MessageTypes.QUARANTINE_SHARDS -> {
-                DiskId disk = Fields.getDisk(in);
-                yield Optional.of(new OsdRequest.QuarantineShards(disk, in.list(FieldReader::shard)));
-            }
             case MessageTypes.CONTROL_SCRUB -> {
                 DiskId disk = Fields.getDisk(in);
                 yield Optional.of(new OsdRequest.ControlScrub(disk, in.enumOf(OsdRequest.ScrubOrder.values())));
@@ -187,7 +181,6 @@ final class OsdCodecs {
             case DiskControlled _ -> MessageTypes.DISK_CONTROLLED;
             case OsdResponse.Described _ -> MessageTypes.DESCRIBED;
             case OsdResponse.Rebuilt _ -> MessageTypes.REBUILT;
-            case OsdResponse.Quarantined _ -> MessageTypes.QUARANTINED;
             case OsdResponse.ScrubIs _ -> MessageTypes.SCRUB_IS;
             case OsdResponse.ShardsData _ -> MessageTypes.SHARDS_DATA;
             case OsdResponse.BlobSummed _ -> MessageTypes.BLOB_SUMMED;
@@ -215,7 +208,6 @@ final class OsdCodecs {
                 out.list(results, RebuildCodec::putResult);
                 RebuildCodec.putForeground(out, foreground);
             }
-            case OsdResponse.Quarantined(var outcomes) -> out.list(outcomes, RebuildCodec::putOutcome);
             case OsdResponse.ScrubIs(var status) -> RebuildCodec.putScrub(out, status);
             case OsdResponse.ShardsData(var parts, _) -> out.list(parts, RebuildCodec::putPart);
             case OsdResponse.BlobSummed(var plain, var shards, var md5s) -> out.i32(plain).crcs(shards).list(md5s, FieldWriter::bytes);
@@ -257,7 +249,6 @@ final class OsdCodecs {
                 List<RebuildResult> results = in.list(RebuildCodec::getResult);
                 yield Optional.of(new OsdResponse.Rebuilt(results, RebuildCodec.getForeground(in)));
             }
-            case MessageTypes.QUARANTINED -> Optional.of(new OsdResponse.Quarantined(in.list(RebuildCodec::getOutcome)));
             case MessageTypes.SCRUB_IS -> Optional.of(new OsdResponse.ScrubIs(RebuildCodec.getScrub(in)));
             case MessageTypes.SHARDS_DATA -> Optional.of(new OsdResponse.ShardsData(in.list(RebuildCodec::getPart), payload));
             default -> Optional.empty();

@@ -6,7 +6,6 @@ import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.PgId;
-import io.objectio.common.id.ShardId;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Foreground;
@@ -170,18 +169,6 @@ final class RebuildCodec {
         Optional<Instant> next = in.optional(Fields::getInstant);
         return new OsdResponse.ScrubStatus(running, open, started, ended, shardsChecked, bytesChecked, shardsInAll, bytesInAll, damaged,
                 blobsChecked, blobsWrong, passes, bytesPerSecond, next, in.text());
-    }
-
-    static void putOutcome(FieldWriter out, OsdResponse.QuarantineOutcome outcome) {
-        out.shard(outcome.shard());
-        Fields.putEnum(out, outcome.state());
-        out.text(outcome.detail());
-    }
-
-    static OsdResponse.QuarantineOutcome getOutcome(FieldReader in) {
-        ShardId shard = in.shard();
-        OsdResponse.QuarantineState state = in.enumOf(OsdResponse.QuarantineState.values());
-        return new OsdResponse.QuarantineOutcome(shard, state, in.text());
     }
 
     static void putPart(FieldWriter out, ShardPart part) {

@@ -153,8 +153,6 @@ final class Samples {
                                 new OsdResponse.ShardCheck.Missing(SHARD), new OsdResponse.ShardCheck.Unreadable(SHARD, "I/O error"))),
                 new OsdResponse.Deleted(3), new OsdResponse.ShardPage(List.of(new OsdResponse.ShardEntry(SHARD, 4096, -2)), true),
                 new OsdResponse.Refused(OsdResponse.Reason.STALE_EPOCH, "epoch 1.4 is older than 1.5"),
-                new OsdRequest.QuarantineShards(DISK, List.of(SHARD)),
-                new OsdResponse.Quarantined(List.of(new OsdResponse.QuarantineOutcome(SHARD, OsdResponse.QuarantineState.INTACT, ""))),
                 new OsdRequest.ControlScrub(DISK, OsdRequest.ScrubOrder.STOP),
                 new OsdResponse.ScrubIs(SCRUB),
                 new OsdResponse.Described(4096, -2, Bytes.of(new byte[]{9, 8, 7})),

@@ -1,0 +1,79 @@
+package io.objectio.osd.store;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.objectio.common.buffer.Payload;
+import io.objectio.common.id.ShardId;
+import io.objectio.osd.index.IndexEntry;
+import io.objectio.osd.segment.LogEntry;
+import io.objectio.osd.segment.LogOutcome;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The last step of a write: the record in the log by which a shard exists. Where the id is taken, what is there is read before anything is said. A damaged
+ * shard is replaced by that one record, so whenever the power fails, its good parts or the new bytes are there (docs/decisions/0016). Any thread.
+ */
+final class ShardCommits {
+    private final StoreParts parts;
+    private final StoreGate gate;
+    private final ShardReads reads;
+    private final Quarantine quarantine;
+    private final AtomicLong served = new AtomicLong();
+
+    ShardCommits(StoreParts parts, StoreGate gate, ShardReads reads, Quarantine quarantine) {
+        this.parts = parts;
+        this.gate = gate;
+        this.reads = reads;
+        this.quarantine = quarantine;
+    }
+
+    long served() { return served.get(); }
+
+    /** Takes over the write's payloads. */
+    CompletableFuture<WriteResult> commit(LogEntry.Write write) {
+        return submit(write, write).whenComplete((_, _) -> write.data().forEach(Payload::release));
+    }
+
+    /** entry: the write, or a replacement by it. */
+    private CompletableFuture<WriteResult> submit(LogEntry.Write write, LogEntry entry) {
+        write.data().forEach(Payload::retain);
+        Optional<CompletableFuture<LogOutcome>> outcome = parts.log().submit(entry);
+        if (outcome.isEmpty()) {
+            write.data().forEach(Payload::release);
+            return completedFuture(new WriteResult.Busy(write.shard(), "the log's queue is full"));
+        }
+        return outcome.get().thenCompose(done -> after(write, done));
+    }
+
+    private CompletableFuture<WriteResult> after(LogEntry.Write write, LogOutcome outcome) {
+        ShardId shard = write.shard();
+        return switch (outcome) {
+            case LogOutcome.Done(Optional<IndexEntry> replaced) -> {
+                served.incrementAndGet();
+                WriteResult stored = new WriteResult.Stored(shard, write.length(), write.shardCrc(), false);
+                yield replaced.filter(IndexEntry::live).map(damaged -> quarantine.keep(shard, damaged).thenApply(_ -> stored))
+                        .orElseGet(() -> completedFuture(stored));
+            }
+            case LogOutcome.Nothing(Optional<IndexEntry> present) ->
+                unlessDamaged(write, present.orElseThrow(), new WriteResult.Stored(shard, write.length(), write.shardCrc(), true));
+            case LogOutcome.Different(IndexEntry present) ->
+                unlessDamaged(write, present, new WriteResult.DifferentBytes(shard, present.shardCrc(), write.shardCrc()));
+            case LogOutcome.NoSpace _ -> completedFuture(new WriteResult.Full(shard, parts.space().space().freeBytes(), write.length()));
+            case LogOutcome.Refused(String why) -> completedFuture(new WriteResult.Unavailable(shard, gate.state(), why));
+            case LogOutcome.Unknown(String why) -> completedFuture(new WriteResult.Indeterminate(shard, gate.state(), why));
+        };
+    }
+
+    private CompletableFuture<WriteResult> unlessDamaged(LogEntry.Write write, IndexEntry present, WriteResult answer) {
+        return reads.verify(write.shard()).thenCompose(found -> switch (found) {
+            // Absent: deleted after this write had its turn
+            case ShardVerification.Intact _,ShardVerification.Absent _ -> completedFuture(answer);
+            case ShardVerification.Corrupt _ -> submit(write, new LogEntry.Replace(present.sequence(), write));
+            case ShardVerification.Busy(var shard) -> completedFuture(new WriteResult.Busy(shard, "what is there could not be read now"));
+            case ShardVerification.Unavailable(var shard, var state, var cause) ->
+                completedFuture(new WriteResult.Unavailable(shard, state, cause));
+        });
+    }
+}
