@@ -1,5 +1,7 @@
 package io.objectio.gateway.read;
 
+import java.util.Optional;
+
 /** Bytes from..to-1 of a cell. */
 record CellRange(int from, int to) {
     CellRange {
@@ -11,6 +13,12 @@ record CellRange(int from, int to) {
     int length() { return to - from; }
 
     boolean covers(CellRange other) { return from <= other.from && to >= other.to; }
+
+    Optional<CellRange> overlap(CellRange other) {
+        return from < other.to && other.from < to
+                ? Optional.of(new CellRange(Math.max(from, other.from), Math.min(to, other.to)))
+                : Optional.empty();
+    }
 
     CellRange hull(CellRange other) { return new CellRange(Math.min(from, other.from), Math.max(to, other.to)); }
 }

@@ -157,7 +157,7 @@ final class ObjectRead {
         }
     }
 
-    /** A stripe that could not be read is tried once more by a fresh map: its shards may have moved. */
+    /** A stripe that could not be read is tried once more by a fresh map: its shards may have moved. Damaged ones then give their good parts. */
     private List<ReadCell> takeOrTryAgain(StripeRead read) throws ReadUnavailableException, InterruptedException {
         try {
             return read.take();
@@ -167,7 +167,11 @@ final class ObjectRead {
             } catch (MetaUnavailableException unavailable) {
                 log.info("map not refreshed after a failed read blob={} cause=\"{}\"", read.job().blob().blob(), unavailable.getMessage());
             }
-            StripeRead again = new StripeRead(parts, read.job(), ShardSources.of(parts.meta().map(), read.job().blob()));
+            List<List<StripeReadMachine.Source>> sources = ShardSources.of(parts.meta().map(), read.job().blob());
+            if (read.metDamage()) {
+                return StripeSalvage.read(parts, read.job(), sources);
+            }
+            StripeRead again = new StripeRead(parts, read.job(), sources);
             again.start(true);
             return again.take();
         }

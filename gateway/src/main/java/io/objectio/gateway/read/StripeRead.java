@@ -48,6 +48,18 @@ final class StripeRead {
         Job from(int index) {
             return new Job(blob, layout, stripe, new TreeMap<>(wanted).tailMap(index), false);
         }
+
+        /** What of it lies in that part of each cell. */
+        Job within(CellRange part) {
+            Map<Integer, CellRange> there = new TreeMap<>();
+            wanted.forEach((index, range) -> range.overlap(part).ifPresent(both -> there.put(index, both)));
+            return new Job(blob, layout, stripe, there, false);
+        }
+
+        /** Where in its shard the wanted bytes of a cell begin. */
+        long offset(int index) {
+            return layout.cellOffset(stripe) + java.util.Objects.requireNonNull(wanted.get(index)).from();
+        }
     }
 
     private static final Duration MAX_PAUSE = Duration.ofMillis(100);
@@ -63,6 +75,7 @@ final class StripeRead {
     /** Only of the thread that starts and takes. */
     private boolean takenAtOnce;
     private boolean closed;
+    private volatile boolean metDamage;
     private Scheduler.@Nullable Cancellable wake;
     private long wakeAt = Long.MAX_VALUE;
 
@@ -87,6 +100,9 @@ final class StripeRead {
             perform(machine.start(now()));
         });
     }
+
+    /** Whether a shard has answered with damage. */
+    boolean metDamage() { return metDamage; }
 
     /** Whether {@link #take} need not wait. */
     boolean isDone() { return result.isDone(); }
@@ -126,6 +142,7 @@ final class StripeRead {
                 case ReadAction.Fetch fetch -> fetch(fetch);
                 case ReadAction.Report(var index, var disk, var what) -> {
                     if (what == CellAnswer.CORRUPT) {
+                        metDamage = true;
                         parts.findings().corrupt(shard(index), disk);
                     } else {
                         parts.findings().missing(shard(index), disk);
@@ -250,7 +267,7 @@ final class StripeRead {
     private ReadCell read(ReadAction.Finish finish, int index, Payload bytes) {
         CellRange range = java.util.Objects.requireNonNull(job.wanted().get(index));
         boolean asItCame = !finish.decode().contains(index) && range.equals(ranges[index]);
-        return new ReadCell(index, job.layout().cellOffset(job.stripe()) + range.from(), bytes, asItCame ? crcs[index] : CrcList.empty());
+        return new ReadCell(index, job.offset(index), bytes, asItCame ? crcs[index] : CrcList.empty());
     }
 
     private Payload part(int index, CellRange range) {

@@ -51,8 +51,8 @@ final class DataPath implements AutoCloseable {
     final MemoryMeta meta;
     final Map<DiskId, MemoryOsd> osds = new HashMap<>();
     final LoggedFindings findings = new LoggedFindings();
-    final StripeMemory memory = new StripeMemory(List.of(new BufferPool("big", 6 * (64 << 10), 8), new BufferPool("small", 6 << 10, 8)));
-    final StripeMemory decodeMemory = new StripeMemory(List.of(new BufferPool("decode", 6 * (64 << 10), 8)));
+    final StripeMemory memory;
+    final StripeMemory decodeMemory;
     final OsdClient client;
     final StripedObjectWriter writer;
     final ShardedObjectReader reader;
@@ -63,6 +63,9 @@ final class DataPath implements AutoCloseable {
 
     /** company: how long small objects wait for as many as came before them. */
     DataPath(int disks, int groups, CodingScheme scheme, Duration company) throws CodecException {
+        int stripeBytes = 6 * scheme.cellBytes();
+        memory = new StripeMemory(List.of(new BufferPool("big", stripeBytes, 8), new BufferPool("small", 6 << 10, 8)));
+        decodeMemory = new StripeMemory(List.of(new BufferPool("decode", stripeBytes, 8)));
         ClusterMap map = TestCluster.map(disks, groups, scheme);
         meta = new MemoryMeta(map);
         meta.answers(mutation -> Optional.of(mutation instanceof Mutation.CommitObject
