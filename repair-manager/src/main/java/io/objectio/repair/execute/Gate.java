@@ -68,6 +68,7 @@ final class Gate {
     private final Map<DiskId, Ban> bans = new HashMap<>();
     /** OSDs that have answered since repair last rested. */
     private final Set<String> answered = new HashSet<>();
+    private final GateQueue queue = new GateQueue();
     private final RateLimit rate;
     private OptionalLong firstAt = OptionalLong.empty();
     private int calls;
@@ -140,40 +141,55 @@ final class Gate {
         }
     }
 
-    /** Waits for its turn; disk: whose OSD does the work; bytes: to be written to each disk. Empty if that disk is banned or everything paused by then. */
-    Optional<Pass> enter(DiskId disk, Map<DiskId, Long> bytes, boolean endangered) throws InterruptedException {
+    /** Waits for its turn; disk: whose OSD does the work. Empty if that disk is banned or everything paused by then. */
+    Optional<Pass> enter(DiskId disk, GateQueue.Call call) throws InterruptedException {
         lock.lockInterruptibly();
+        GateQueue.Ticket ticket = queue.join(call, ticker.nanos());
         try {
-            while (true) {
-                if (banned(disk).isPresent()) {
-                    return Optional.empty();
-                }
+            while (banned(disk).isEmpty()) {
                 long now = ticker.nanos();
-                long wait = rate.waitNanos(now);
-                if (!endangered) {
-                    wait = Math.max(wait, resting ? restUntil - now : 0);
-                    wait = Math.max(wait, bytes.keySet().stream().mapToLong(one -> ofDisk(one).waitNanos(now)).max().orElse(0));
+                if (couldGo(call, now) && queue.isNext(ticket, other -> couldGo(other, now))) {
+                    return Optional.of(pass(call, now));
                 }
-                boolean room = bytes.keySet().stream().allMatch(one -> running.getOrDefault(one, 0) < config.callsPerDisk());
-                if (wait <= 0 && room && calls < callsAllowed(now)) {
-                    if (calls == 0 && now - endedAt > RESTED_NANOS) {
-                        answered.clear();
-                    }
-                    firstAt = OptionalLong.of(firstAt.orElse(now));
-                    calls++;
-                    lastEndangered = endangered;
-                    bytes.forEach((one, length) -> {
-                        running.merge(one, 1, Integer::sum);
-                        ofDisk(one).went(length, now);
-                    });
-                    rate.went(bytes.values().stream().mapToLong(Long::longValue).sum(), now);
-                    return Optional.of(new Pass(Set.copyOf(bytes.keySet()), endangered, now));
-                }
+                long wait = waitNanos(call, now);
                 long _ = changed.awaitNanos(wait > 0 ? wait : TimeUnit.SECONDS.toNanos(1));
             }
+            return Optional.empty();
         } finally {
+            queue.leave(ticket);
+            changed.signalAll();
             lock.unlock();
         }
+    }
+
+    private boolean couldGo(GateQueue.Call call, long now) {
+        return calls < callsAllowed(now) && waitNanos(call, now) <= 0
+                && call.bytes().keySet().stream().allMatch(one -> running.getOrDefault(one, 0) < config.callsPerDisk());
+    }
+
+    /** For the limits of bytes and the rest after a call. */
+    private long waitNanos(GateQueue.Call call, long now) {
+        long wait = rate.waitNanos(now);
+        if (!call.endangered()) {
+            wait = Math.max(wait, resting ? restUntil - now : 0);
+            wait = Math.max(wait, call.bytes().keySet().stream().mapToLong(one -> ofDisk(one).waitNanos(now)).max().orElse(0));
+        }
+        return wait;
+    }
+
+    private Pass pass(GateQueue.Call call, long now) {
+        if (calls == 0 && now - endedAt > RESTED_NANOS) {
+            answered.clear();
+        }
+        firstAt = OptionalLong.of(firstAt.orElse(now));
+        calls++;
+        lastEndangered = call.endangered();
+        call.bytes().forEach((one, length) -> {
+            running.merge(one, 1, Integer::sum);
+            ofDisk(one).went(length, now);
+        });
+        rate.went(call.allBytes(), now);
+        return new Pass(Set.copyOf(call.bytes().keySet()), call.endangered(), now);
     }
 
     private int callsAllowed(long now) {

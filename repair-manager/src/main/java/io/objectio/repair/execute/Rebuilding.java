@@ -45,7 +45,9 @@ final class Rebuilding {
     }
 
     /** disk: whose OSD makes the shards, for itself and for others; bytes: to be written to each disk. */
-    private record Batch(DiskId disk, String address, List<BlobPlan> plans, Map<DiskId, Long> bytes) {}
+    private record Batch(DiskId disk, String address, List<BlobPlan> plans, Map<DiskId, Long> bytes) {
+        int objects() { return plans.stream().mapToInt(plan -> plan.blob().owners()).sum(); }
+    }
 
     private final Rpc rpc;
     private final RepairConfig config;
@@ -68,7 +70,7 @@ final class Rebuilding {
         Map<ShardId, Made> made = new ConcurrentHashMap<>();
         List<CompletableFuture<Void>> calls = new ArrayList<>();
         for (Batch batch : batches(plans, scheme, Math.min(config.batchBytes().bytes(), gate.bytesIn(LIMITED_CALL, endangered)))) {
-            Optional<Gate.Pass> pass = gate.enter(batch.disk(), batch.bytes(), endangered);
+            Optional<Gate.Pass> pass = gate.enter(batch.disk(), new GateQueue.Call(batch.bytes(), batch.objects(), endangered));
             if (pass.isEmpty()) {
                 String why = gate.banned(batch.disk()).orElse("the disk failed a moment ago");
                 all(batch, new Outcome.NotNow(why), made);
@@ -117,7 +119,7 @@ final class Rebuilding {
 
     private CompletableFuture<Void> call(Batch batch, CodingScheme scheme, Gate.Pass pass, Map<ShardId, Made> made) {
         OsdRequest request = new OsdRequest.RebuildShards(batch.disk(), batch.plans().stream().map(plan -> plan.request(scheme)).toList());
-        int objects = batch.plans().stream().mapToInt(plan -> plan.blob().owners()).sum();
+        int objects = batch.objects();
         figures.began(objects);
         return rpc.call(batch.address(), request, config.deadline()).handle((answer, failure) -> {
             figures.ended(objects);

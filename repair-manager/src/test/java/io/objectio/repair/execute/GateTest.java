@@ -1,5 +1,6 @@
 package io.objectio.repair.execute;
 
+import java.util.concurrent.atomic.AtomicLong;
 import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,16 +23,30 @@ class GateTest {
     private static final Duration CALL = Duration.ofSeconds(1);
     private static final Foreground NOBODY = new Foreground(0, 0, 0, 0);
 
-    private long now;
+    private final AtomicLong now = new AtomicLong();
 
     private Gate gate(long bytesPerSecond, long perDisk) {
         return new Gate(new RepairConfig(2, 4, 2, 16, new ByteSize(1 << 20), new ByteRate(bytesPerSecond), new ByteRate(perDisk),
-                Duration.ofSeconds(5), Duration.ofSeconds(1)), () -> now);
+                Duration.ofSeconds(5), Duration.ofSeconds(1)), now::get);
+    }
+
+    /** For one object. */
+    private static GateQueue.Call to(int target, long bytes, boolean endangered) {
+        return new GateQueue.Call(Map.of(disk(target), bytes), 1, endangered);
+    }
+
+    private static FutureTask<Optional<Gate.Pass>> waiting(Gate gate, GateQueue.Call call) {
+        FutureTask<Optional<Gate.Pass>> entering = new FutureTask<>(() -> gate.enter(call.bytes().keySet().iterator().next(), call));
+        Thread thread = Thread.ofPlatform().daemon().start(entering);
+        while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        return entering;
     }
 
     private void call(Gate gate, int target, boolean endangered, Foreground seen) throws InterruptedException {
-        Gate.Pass pass = gate.enter(disk(target), Map.of(disk(target), 1L), endangered).orElseThrow();
-        now += CALL.toNanos();
+        Gate.Pass pass = gate.enter(disk(target), to(target, 1, endangered)).orElseThrow();
+        now.addAndGet(CALL.toNanos());
         pass.end("osd" + target, seen);
     }
 
@@ -55,7 +70,7 @@ class GateTest {
         call(gate, 8, false, NOBODY);
         assertThat(gate.brakes().bytesPerSecond()).isEqualTo(200);
 
-        now += Duration.ofMinutes(1).toNanos();
+        now.addAndGet(Duration.ofMinutes(1).toNanos());
         call(gate, 8, false, NOBODY);
         assertThat(gate.brakes().bytesPerSecond()).isEqualTo(100);
 
@@ -79,15 +94,15 @@ class GateTest {
     @DisplayName("R23: where a disk's limit holds repair back, that is the reason it gives")
     void namesTheLimitOfADisk() throws Exception {
         Gate byBytes = gate(0, 100);
-        byBytes.enter(disk(7), Map.of(disk(7), 1_000L), false).orElseThrow().end();
+        byBytes.enter(disk(7), to(7, 1_000, false)).orElseThrow().end();
         assertThat(byBytes.reason()).isEqualTo("at its limit of bytes per second for a disk");
 
         Gate byCalls = gate(0, 0);
         for (int i = 0; i < 4; i++) {
             call(byCalls, 7, false, NOBODY);
         }
-        assertThat(byCalls.enter(disk(7), Map.of(disk(7), 1L), false)).isPresent();
-        assertThat(byCalls.enter(disk(7), Map.of(disk(7), 1L), false)).isPresent();
+        assertThat(byCalls.enter(disk(7), to(7, 1, false))).isPresent();
+        assertThat(byCalls.enter(disk(7), to(7, 1, false))).isPresent();
         assertThat(byCalls.reason()).isEqualTo("at its limit of 2 calls at a time for a disk");
     }
 
@@ -97,22 +112,35 @@ class GateTest {
     void beginsGently(long millis, int allowed) throws Exception {
         Gate gate = gate(0, 0);
         for (int i = 0; i < 5; i++) {
-            gate.enter(disk(7), Map.of(disk(7), 1L), false).orElseThrow().end("osd7", NOBODY);
+            gate.enter(disk(7), to(7, 1, false)).orElseThrow().end("osd7", NOBODY);
         }
-        now += Duration.ofMillis(millis).toNanos();
+        now.addAndGet(Duration.ofMillis(millis).toNanos());
         for (int target = 1; target <= allowed; target++) {
-            assertThat(gate.enter(disk(target), Map.of(disk(target), 1L), false)).isPresent();
+            assertThat(gate.enter(disk(target), to(target, 1, false))).isPresent();
         }
 
-        FutureTask<Optional<Gate.Pass>> more = new FutureTask<>(() -> gate.enter(disk(8), Map.of(disk(8), 1L), false));
-        Thread thread = Thread.ofPlatform().daemon().start(more);
-        while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
-            Thread.onSpinWait();
-        }
+        FutureTask<Optional<Gate.Pass>> more = waiting(gate, to(8, 1, false));
         assertThat(gate.reason().startsWith("begins slowly")).as(gate.reason()).isEqualTo(millis < 1000);
         gate.limits(true, 0);
 
         assertThat(more.get()).as("waited until all was paused").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0, false", "false, 3001, true", "true, 1, true"})
+    @DisplayName("R22: small shards go before large ones, unless these are endangered or have waited for some seconds")
+    void makesMostObjectsWholeFirst(boolean endangered, long waitedMillis, boolean largeFirst) throws Exception {
+        Gate gate = gate(0, 0);
+        Gate.Pass running = gate.enter(disk(1), to(1, 1, false)).orElseThrow();
+        FutureTask<Optional<Gate.Pass>> large = waiting(gate, to(2, 16 << 20, endangered));
+        now.addAndGet(Duration.ofMillis(waitedMillis).toNanos());
+        FutureTask<Optional<Gate.Pass>> small = waiting(gate, to(3, 16 << 10, false));
+
+        running.end();
+
+        assertThat((largeFirst ? large : small).get()).isPresent();
+        gate.limits(true, 0);
+        assertThat((largeFirst ? small : large).get()).as("waited until all was paused").isEmpty();
     }
 
     @Test

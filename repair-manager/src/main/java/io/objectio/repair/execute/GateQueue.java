@@ -1,0 +1,52 @@
+package io.objectio.repair.execute;
+
+import io.objectio.common.id.DiskId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * In which order waiting calls pass the {@link Gate}. Those that make the most objects whole for their bytes go first: all of it takes as long in any order, and
+ * in this one the fewest objects lack a shard meanwhile. Nobody is passed for longer than a few seconds, and nobody whose blobs can lose no more. Under the gate's lock.
+ */
+final class GateQueue {
+    /** About a second for each MiB of an object's shard. */
+    private static final long YIELD_NANOS_PER_BYTE = 1_000;
+    private static final long MAX_YIELD_NANOS = Duration.ofSeconds(3).toNanos();
+
+    /** bytes: to be written to each disk; objects: that it makes whole; endangered: the next loss would be data. */
+    record Call(Map<DiskId, Long> bytes, int objects, boolean endangered) {
+        long allBytes() { return bytes.values().stream().mapToLong(Long::longValue).sum(); }
+    }
+
+    /** A call's place in the queue. */
+    static final class Ticket {
+        private final Call call;
+        private final long due;
+
+        private Ticket(Call call, long due) {
+            this.call = call;
+            this.due = due;
+        }
+    }
+
+    private final List<Ticket> waiting = new ArrayList<>();
+
+    Ticket join(Call call, long now) {
+        long yields = call.endangered()
+                ? 0
+                : Math.min(MAX_YIELD_NANOS, call.allBytes() / Math.max(1, call.objects()) * YIELD_NANOS_PER_BYTE);
+        Ticket ticket = new Ticket(call, now + yields);
+        waiting.add(ticket);
+        return ticket;
+    }
+
+    /** Whether none of those before it could go: one that waits for its disk holds up nobody. */
+    boolean isNext(Ticket ticket, Predicate<Call> couldGo) {
+        return waiting.stream().noneMatch(other -> other.due - ticket.due < 0 && couldGo.test(other.call));
+    }
+
+    void leave(Ticket ticket) { waiting.remove(ticket); }
+}
