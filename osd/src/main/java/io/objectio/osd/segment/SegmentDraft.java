@@ -62,11 +62,13 @@ final class SegmentDraft {
         });
     }
 
-    /** As {@link #fill}, but where the file system can set blocks aside that read as zeros, none are written. */
+    /** As {@link #fill}, but where the file system can set blocks aside that read as zeros, none are written, and only the last step syncs. */
     void reserve(long upTo) throws DiskIoException {
         long length = Math.min(upTo, bytes);
         orClose(inTheMaking(), () -> written = file.reserve(length) ? length : written);
-        fill(length);
+        if (written < length || length == bytes) {
+            fill(length);
+        }
     }
 
     /** Gives the segment its name, durably, and opens it as groups are to be written. All of it has to be filled. */
