@@ -1,5 +1,6 @@
 package io.objectio.osd.segment;
 
+import io.objectio.osd.segment.LogQueue.Waiting;
 import io.objectio.common.buffer.Payload;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskEvent;
@@ -12,11 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -35,15 +33,8 @@ public final class LogWriter implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LogWriter.class);
     private static final long CLOSE_MILLIS = 30_000;
     private static final long NOT_WORKING = Long.MIN_VALUE;
-    /** With nothing to do at all; {@link #WAKE} ends it. */
+    /** With nothing to do at all; {@link LogQueue#wake} ends it. */
     private static final long IDLE_MILLIS = 10_000;
-
-    private record Waiting(LogEntry entry, CompletableFuture<LogOutcome> outcome) {
-        void release() { entry.data().forEach(Payload::release); }
-    }
-
-    /** Nothing to write: only ends a wait for work. */
-    private static final Waiting WAKE = new Waiting(new LogEntry.Checkpoint(0), new CompletableFuture<>());
 
     private final String disk;
     private final LogConfig config;
@@ -52,8 +43,7 @@ public final class LogWriter implements AutoCloseable {
     private final DiskHealth health;
     private final Ticker ticker;
     private final BooleanSupplier present;
-    private final BlockingQueue<Waiting> queue;
-    private final AtomicLong queuedBytes = new AtomicLong();
+    private final LogQueue queue;
     private final GroupDraft group;
     /** Who waits for the group in the making. Only the writer changes it; {@link #giveUp} reads it while the writer hangs. */
     private final Queue<Waiting> taken = new ConcurrentLinkedQueue<>();
@@ -62,7 +52,6 @@ public final class LogWriter implements AutoCloseable {
     private final Thread thread;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private Optional<Segment> current = Optional.empty();
-    private volatile Optional<Waiting> postponed = Optional.empty();
     private long offset;
     private long nextGroup;
     private boolean markDue;
@@ -72,7 +61,6 @@ public final class LogWriter implements AutoCloseable {
     private volatile boolean rollDue;
     private final AtomicLong syncedBytes = new AtomicLong();
     private volatile long workingSince = NOT_WORKING;
-    private volatile boolean closing;
     private volatile Optional<String> broken = Optional.empty();
 
     /** @param present asked before a segment is opened: whether the directory is still the one that was opened */
@@ -85,7 +73,7 @@ public final class LogWriter implements AutoCloseable {
         this.health = health;
         this.ticker = ticker;
         this.present = present;
-        this.queue = new ArrayBlockingQueue<>(config.maxQueueEntries());
+        this.queue = new LogQueue(config);
         this.nextGroup = end.nextGroup();
         this.group = new GroupDraft(table, use, end.nextSequence());
         this.thread = Thread.ofPlatform().name("log-" + disk).daemon().unstarted(this::run);
@@ -93,26 +81,20 @@ public final class LogWriter implements AutoCloseable {
 
     public void start() { thread.start(); }
 
-    /**
-     * Puts an entry in the queue; empty if the queue is full, and then the entry (and its payload) stay the caller's.
-     */
+    /** Puts entries in the queue, for the same group as far as it has room. No outcomes if the queue is full, and then their payloads stay the caller's. */
+    public List<CompletableFuture<LogOutcome>> submit(List<? extends LogEntry> entries) {
+        List<Waiting> together = new ArrayList<>(entries.size());
+        List<CompletableFuture<LogOutcome>> outcomes = new ArrayList<>(entries.size());
+        for (LogEntry entry : entries) {
+            outcomes.add(new CompletableFuture<>());
+            together.add(new Waiting(entry, outcomes.getLast()));
+        }
+        return queue.offer(together) ? outcomes : List.of();
+    }
+
     public Optional<CompletableFuture<LogOutcome>> submit(LogEntry entry) {
-        CompletableFuture<LogOutcome> outcome = new CompletableFuture<>();
-        int bytes = entry.waitingBytes();
-        if (queuedBytes.addAndGet(bytes) > config.maxQueueBytes() + bytes) {
-            queuedBytes.addAndGet(-bytes);
-            return Optional.empty();
-        }
-        Waiting waiting = new Waiting(entry, outcome);
-        if (closing || !queue.offer(waiting)) {
-            queuedBytes.addAndGet(-bytes);
-            return Optional.empty();
-        }
-        if (closing && queue.remove(waiting)) {
-            queuedBytes.addAndGet(-bytes);
-            return Optional.empty();
-        }
-        return Optional.of(outcome);
+        Waiting waiting = new Waiting(entry, new CompletableFuture<>());
+        return queue.offer(List.of(waiting)) ? Optional.of(waiting.outcome()) : Optional.empty();
     }
 
     private void run() {
@@ -125,7 +107,7 @@ public final class LogWriter implements AutoCloseable {
     }
 
     private void writeUntilClosed() {
-        while (!closing || !queue.isEmpty() || postponed.isPresent()) {
+        while (!queue.isClosed() || !queue.isEmpty()) {
             try {
                 runOnce(markDue || rollDue ? config.idleMark().toMillis() : IDLE_MILLIS);
             } catch (InterruptedException e) {
@@ -153,16 +135,13 @@ public final class LogWriter implements AutoCloseable {
 
     /** Writes one group of what waits, waiting for a first entry at most so long; with none, the empty group that carries the mark. */
     void runOnce(long waitMillis) throws InterruptedException {
-        Optional<Waiting> first = postponed.isPresent()
-                ? postponed
-                : Optional.ofNullable(queue.poll(waitMillis, TimeUnit.MILLISECONDS)).filter(one -> !one.equals(WAKE));
-        postponed = Optional.empty();
+        Optional<Waiting> first = queue.poll(waitMillis);
         workingSince = ticker.nanos();
         try {
             if (first.isEmpty() && !markDue && rollDue) {
                 rollNow();
             }
-            if (first.isEmpty() && (!markDue || closing)) {
+            if (first.isEmpty() && (!markDue || queue.isClosed())) {
                 return;
             }
             group.clear();
@@ -206,26 +185,22 @@ public final class LogWriter implements AutoCloseable {
     }
 
     private void refuse(Optional<Waiting> first, String why) {
-        for (Optional<Waiting> next = first; next.isPresent(); next = Optional.ofNullable(queue.poll())) {
-            dequeued(next.get());
+        for (Optional<Waiting> next = first; next.isPresent(); next = queue.poll()) {
             answer(next.get(), new LogOutcome.Refused(why));
         }
     }
-
-    private void dequeued(Waiting waiting) { queuedBytes.addAndGet(-waiting.entry().waitingBytes()); }
 
     private void collect(Optional<Waiting> first) throws IndexException {
         Optional<Waiting> next = first;
         while (next.isPresent()) {
             Waiting waiting = next.get();
             if (!group.takes(waiting.entry(), config)) {
-                postponed = next;
+                queue.putBack(waiting);
                 return;
             }
-            dequeued(waiting);
             taken.add(waiting);
             decided.add(group.decide(waiting.entry()));
-            next = Optional.ofNullable(queue.poll()).filter(one -> !one.equals(WAKE));
+            next = queue.poll();
         }
     }
 
@@ -270,7 +245,7 @@ public final class LogWriter implements AutoCloseable {
     }
 
     private void answer(Waiting waiting, LogOutcome outcome) {
-        waiting.release();
+        waiting.entry().data().forEach(Payload::release);
         waiting.outcome().complete(outcome);
     }
 
@@ -300,9 +275,7 @@ public final class LogWriter implements AutoCloseable {
     private void breakOff(String why) {
         broken = Optional.of(why);
         answerAll(new LogOutcome.Unknown(why));
-        Optional<Waiting> first = postponed;
-        postponed = Optional.empty();
-        refuse(first.isPresent() ? first : Optional.ofNullable(queue.poll()), why);
+        refuse(queue.poll(), why);
     }
 
     private void answerAll(LogOutcome outcome) {
@@ -319,8 +292,7 @@ public final class LogWriter implements AutoCloseable {
     public void giveUp(String why) {
         broken = Optional.of(why);
         taken.forEach(waiting -> waiting.outcome().complete(new LogOutcome.Unknown(why)));
-        postponed.ifPresent(waiting -> waiting.outcome().complete(new LogOutcome.Refused(why)));
-        refuse(Optional.ofNullable(queue.poll()), why);
+        refuse(queue.poll(), why);
     }
 
     /** Since when the writer is at work on a group or on its segment, in ticker nanoseconds; empty while it waits for work. */
@@ -343,11 +315,8 @@ public final class LogWriter implements AutoCloseable {
     /** Asks the writer to end its segment when it has nothing to do. */
     public void roll() {
         rollDue = true;
-        wake();
+        queue.wake();
     }
-
-    /** A full queue needs no waking. */
-    private void wake() { boolean _ = queue.offer(WAKE); }
 
     /** Bytes of groups synced since start. */
     public long syncedBytes() { return syncedBytes.get(); }
@@ -360,11 +329,10 @@ public final class LogWriter implements AutoCloseable {
     /** Writes what waits, cuts the open segment to what it holds, and ends the thread. One that hangs in the kernel is left behind. */
     @Override
     public void close() {
-        if (closing) {
+        if (queue.isClosed()) {
             return;
         }
-        closing = true;
-        wake();
+        queue.close();
         try {
             thread.join(CLOSE_MILLIS);
         } catch (InterruptedException e) {

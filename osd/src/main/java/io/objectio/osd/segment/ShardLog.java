@@ -1,5 +1,6 @@
 package io.objectio.osd.segment;
 
+import java.util.List;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIoException;
@@ -60,6 +61,8 @@ public final class ShardLog implements AutoCloseable {
     public Optional<CompletableFuture<LogOutcome>> submit(LogEntry entry) {
         return writer.submit(entry);
     }
+
+    public List<CompletableFuture<LogOutcome>> submit(List<? extends LogEntry> entries) { return writer.submit(entries); }
 
     public SegmentReader reader() { return reader; }
 

@@ -34,6 +34,9 @@ public interface DiskStore extends AutoCloseable {
     /** Writes a whole small shard, the fast path: one call, no copy. */
     CompletableFuture<WriteResult> put(ShardPut put);
 
+    /** The same for several, which share a sync; one result for each, in the order given. */
+    List<CompletableFuture<WriteResult>> putAll(List<ShardPut> puts);
+
     /**
      * Begins a shard that comes cell by cell. The write belongs to owner (a connection): {@link #abandonAll} ends all of an owner's.
      *

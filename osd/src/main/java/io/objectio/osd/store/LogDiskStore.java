@@ -63,6 +63,9 @@ final class LogDiskStore implements DiskStore {
     public CompletableFuture<WriteResult> put(ShardPut put) { return writes.put(put); }
 
     @Override
+    public List<CompletableFuture<WriteResult>> putAll(List<ShardPut> puts) { return writes.putAll(puts); }
+
+    @Override
     public WriteOpening openShardWrite(Object owner, ShardHead head) { return writes.openShardWrite(owner, head, parts.files()); }
 
     @Override

@@ -1,5 +1,7 @@
 package io.objectio.osd.store;
 
+import java.util.List;
+import java.util.ArrayList;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.objectio.common.buffer.Payload;
@@ -33,13 +35,28 @@ final class ShardCommits {
 
     /** Takes over the write's payloads. */
     CompletableFuture<WriteResult> commit(LogEntry.Write write) {
-        return submit(write, write).whenComplete((_, _) -> write.data().forEach(Payload::release));
+        return commit(List.of(write)).getFirst();
     }
 
-    /** entry: the write, or a replacement by it. */
-    private CompletableFuture<WriteResult> submit(LogEntry.Write write, LogEntry entry) {
+    /** The same for several, which share a sync. */
+    List<CompletableFuture<WriteResult>> commit(List<LogEntry.Write> writes) {
+        writes.forEach(write -> write.data().forEach(Payload::retain));
+        List<CompletableFuture<LogOutcome>> outcomes = parts.log().submit(writes);
+        List<CompletableFuture<WriteResult>> results = new ArrayList<>(writes.size());
+        for (LogEntry.Write write : writes) {
+            results.add(submitted(write, outcomes.isEmpty() ? Optional.empty() : Optional.of(outcomes.get(results.size())))
+                    .whenComplete((_, _) -> write.data().forEach(Payload::release)));
+        }
+        return results;
+    }
+
+    private CompletableFuture<WriteResult> replace(IndexEntry damaged, LogEntry.Write write) {
         write.data().forEach(Payload::retain);
-        Optional<CompletableFuture<LogOutcome>> outcome = parts.log().submit(entry);
+        return submitted(write, parts.log().submit(new LogEntry.Replace(damaged.sequence(), write)));
+    }
+
+    /** The log was offered references of its own; outcome: empty if it has not taken them. */
+    private CompletableFuture<WriteResult> submitted(LogEntry.Write write, Optional<CompletableFuture<LogOutcome>> outcome) {
         if (outcome.isEmpty()) {
             write.data().forEach(Payload::release);
             return completedFuture(new WriteResult.Busy(write.shard(), "the log's queue is full"));
@@ -70,7 +87,7 @@ final class ShardCommits {
         return reads.verify(write.shard()).thenCompose(found -> switch (found) {
             // Absent: deleted after this write had its turn
             case ShardVerification.Intact _,ShardVerification.Absent _ -> completedFuture(answer);
-            case ShardVerification.Corrupt _ -> submit(write, new LogEntry.Replace(present.sequence(), write));
+            case ShardVerification.Corrupt _ -> replace(present, write);
             case ShardVerification.Busy(var shard) -> completedFuture(new WriteResult.Busy(shard, "what is there could not be read now"));
             case ShardVerification.Unavailable(var shard, var state, var cause) ->
                 completedFuture(new WriteResult.Unavailable(shard, state, cause));

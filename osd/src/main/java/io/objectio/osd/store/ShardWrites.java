@@ -1,5 +1,6 @@
 package io.objectio.osd.store;
 
+import java.util.Iterator;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskState;
@@ -48,6 +49,24 @@ final class ShardWrites {
     }
 
     CompletableFuture<WriteResult> put(ShardPut put) {
+        return refused(put).map(CompletableFuture::completedFuture).orElseGet(() -> commits.commit(entry(put)));
+    }
+
+    List<CompletableFuture<WriteResult>> putAll(List<ShardPut> puts) {
+        List<Optional<WriteResult>> refusals = new ArrayList<>();
+        List<LogEntry.Write> good = new ArrayList<>();
+        for (ShardPut put : puts) {
+            refusals.add(refused(put));
+            if (refusals.getLast().isEmpty()) {
+                good.add(entry(put));
+            }
+        }
+        Iterator<CompletableFuture<WriteResult>> results = commits.commit(good).iterator();
+        return refusals.stream().map(refusal -> refusal.map(CompletableFuture::completedFuture).orElseGet(results::next)).toList();
+    }
+
+    /** Why it is not stored, if so; its bytes are released then. */
+    private Optional<WriteResult> refused(ShardPut put) {
         ShardHead head = put.head();
         Optional<WriteResult> bad = refusal(head.shard(), head.length());
         if (bad.isEmpty() && head.length() >= DiskStore.LARGE_SHARD_BYTES) {
@@ -58,10 +77,13 @@ final class ShardWrites {
         bad = bad.isPresent() ? bad : check.complete(put.shardCrc());
         if (bad.isPresent()) {
             put.bytes().release();
-            return CompletableFuture.completedFuture(bad.get());
         }
-        return commits.commit(new LogEntry.Put(head.shard(), head.scheme(), head.manifest(), put.granuleCrcs(), put.shardCrc(),
-                List.of(put.bytes())));
+        return bad;
+    }
+
+    private static LogEntry.Put entry(ShardPut put) {
+        ShardHead head = put.head();
+        return new LogEntry.Put(head.shard(), head.scheme(), head.manifest(), put.granuleCrcs(), put.shardCrc(), List.of(put.bytes()));
     }
 
     /** files: the threads that write the file of a large shard. */

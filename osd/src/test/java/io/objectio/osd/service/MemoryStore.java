@@ -280,6 +280,9 @@ public final class MemoryStore implements DiskStore {
     }
 
     @Override
+    public List<CompletableFuture<WriteResult>> putAll(List<ShardPut> puts) { return puts.stream().map(this::put).toList(); }
+
+    @Override
     public CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit) {
         return done((after.isPresent() ? shards.tailMap(after.get(), false) : shards).values().stream().limit(limit)
                 .map(stored -> new ShardEntry(stored.head().shard(), stored.bytes().length(), stored.crc(),
