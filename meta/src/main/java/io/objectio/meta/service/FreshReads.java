@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import java.util.concurrent.ThreadFactory;
 import io.objectio.common.lifecycle.FaultHandler;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.meta.store.StoreFailure;
@@ -31,11 +32,11 @@ final class FreshReads implements AutoCloseable {
     private final FaultHandler faults;
     private final ExecutorService threads;
 
-    FreshReads(MetaLog metaLog, int threadCount, FaultHandler faults) {
+    FreshReads(MetaLog metaLog, int threadCount, ThreadFactory factory, FaultHandler faults) {
         this.metaLog = metaLog;
         this.faults = faults;
         this.threads = new ThreadPoolExecutor(threadCount, threadCount, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(MAX_QUEUED),
-                Thread.ofPlatform().name("meta-read-", 0).daemon().factory());
+                factory);
     }
 
     /**

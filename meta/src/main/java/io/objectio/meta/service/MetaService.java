@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.lifecycle.LowPriority;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.DiskId;
@@ -70,6 +71,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private final RepairDesk desk;
     private final OrphanSweep orphans;
     private final FreshReads reads;
+    /** For the pages of repair, which take milliseconds each: they take neither a thread nor a processor from a client's look-up. */
+    private final FreshReads walks;
     private final ExecutorService work;
     private final RoundRest rest;
     private final AtomicBoolean lookPending = new AtomicBoolean();
@@ -97,7 +100,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.mapWaiters = new ChangeWaiters<>(scheduler, config.maxWaiting());
         this.accountWaiters = new ChangeWaiters<>(scheduler, config.maxWaiting());
         this.desk = new RepairDesk(metaLog, cache, ticker);
-        this.reads = new FreshReads(metaLog, config.readThreads(), faults);
+        this.reads = new FreshReads(metaLog, config.readThreads(), Thread.ofPlatform().name("meta-read-", 0).daemon().factory(), faults);
+        this.walks = new FreshReads(metaLog, config.readThreads(), LowPriority.threads("meta-walk-"), faults);
         this.work = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("meta-leader-work").daemon().factory());
         this.orphans = new OrphanSweep(config.removal().orphansEvery(), door(), around.rpc(), desk::repairing,
                 pass -> Thread.ofVirtual().name("meta-orphans").start(pass));
@@ -198,8 +202,10 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                     reader -> new MetaResponse.MapIs(cache.map(reader)), reader -> reader.mapEpoch().value());
             case MetaRequest.GetAccounts(var known, var waitMillis) -> held(Optional.of(known), waitMillis, accountWaiters, cache::accounts,
                     MetaReader::accountsVersion);
-            case MetaRequest.GetBucket _,MetaRequest.ListBuckets _,MetaRequest.Lookup _,MetaRequest.GetExtents _,MetaRequest.GetParts _,MetaRequest.ListObjects _,MetaRequest.GetUpload _,MetaRequest.ListParts _,MetaRequest.ListUploads _,MetaRequest.GetCondemned _,MetaRequest.CompareInventory _,MetaRequest.ListRepairBlobs _,MetaRequest.GetRepairBlobs _ ->
+            case MetaRequest.GetBucket _,MetaRequest.ListBuckets _,MetaRequest.Lookup _,MetaRequest.GetExtents _,MetaRequest.GetParts _,MetaRequest.ListObjects _,MetaRequest.GetUpload _,MetaRequest.ListParts _,MetaRequest.ListUploads _,MetaRequest.GetCondemned _ ->
                 read(reader -> reader.answer(request));
+            case MetaRequest.CompareInventory _,MetaRequest.ListRepairBlobs _,MetaRequest.GetRepairBlobs _ ->
+                walks.view(reader -> reader.answer(request)).exceptionally(failure -> MetaLog.failure(failure, false));
             case MetaRequest.ListSparse(var skip, var limit) -> read(reader -> new MetaResponse.SparseBlobs(
                     reader.sparse(metaLog.now().minus(config.removal().window()), skip, Math.clamp(limit, 1, MAX_SPARSE))));
             case MetaRequest.OfGroup asked -> group.answer(asked);
@@ -336,5 +342,6 @@ public final class MetaService implements RpcHandler, AutoCloseable {
             Thread.currentThread().interrupt();
         }
         reads.close();
+        walks.close();
     }
 }
