@@ -85,6 +85,8 @@ STORE_FLAGS="$STORE_FLAGS -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPerc
 # code that was over by then (docs/decisions/0013). Vector code is a hundred times slower without it, so the codec's is as early as usual.
 STORE_FLAGS="$STORE_FLAGS -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000"
 STORE_FLAGS="$STORE_FLAGS -XX:Tier4BackEdgeThreshold=400000 -XX:CompileCommand=quiet"
+# It puts less of what a method calls into one piece: that halves its time in a rebuild, where a single method had taken it 1.4 s.
+STORE_FLAGS="$STORE_FLAGS -XX:MaxInlineLevel=5 -XX:MaxRecursiveInlineLevel=0 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000"
 for package in loop digest; do
     STORE_FLAGS="$STORE_FLAGS -XX:CompileCommand=CompileThresholdScaling,io.objectio.codec.$package.*::*,0.1"
 done
