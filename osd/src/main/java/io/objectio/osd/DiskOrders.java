@@ -18,6 +18,7 @@ import io.objectio.protocol.osd.OsdRequest.ControlDisk;
 import io.objectio.protocol.osd.OsdRequest.DiskFault;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.DiskControlled;
+import io.objectio.protocol.rpc.Silence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -30,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import io.objectio.protocol.rpc.Silence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

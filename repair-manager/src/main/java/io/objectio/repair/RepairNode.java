@@ -1,11 +1,11 @@
 package io.objectio.repair;
 
-import io.objectio.repair.budget.RepairConfig;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Ticker;
 import io.objectio.protocol.rpc.Rpc;
+import io.objectio.repair.budget.RepairConfig;
 import io.objectio.repair.execute.MetaDoor;
 import io.objectio.repair.execute.Worker;
 import java.nio.ByteBuffer;

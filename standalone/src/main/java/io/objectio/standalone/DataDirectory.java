@@ -2,9 +2,9 @@ package io.objectio.standalone;
 
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.OsdId;
-import io.objectio.osd.OsdNode;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
+import io.objectio.osd.OsdNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

@@ -1,10 +1,10 @@
 package io.objectio.standalone;
 
 import io.objectio.common.config.HostPort;
-import io.objectio.meta.raft.RaftMemberConfig;
 import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.time.Clock;
+import io.objectio.meta.raft.RaftMemberConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

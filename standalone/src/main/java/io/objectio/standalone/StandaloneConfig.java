@@ -2,8 +2,8 @@ package io.objectio.standalone;
 
 import io.objectio.common.config.CredentialsFile;
 import io.objectio.common.config.HostPort;
-import io.objectio.meta.raft.RaftMemberConfig;
 import io.objectio.gateway.s3.S3Config;
+import io.objectio.meta.raft.RaftMemberConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

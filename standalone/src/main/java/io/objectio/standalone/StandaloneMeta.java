@@ -1,8 +1,8 @@
 package io.objectio.standalone;
 
 import io.objectio.common.config.Credentials;
-import io.objectio.common.config.HostPort;
 import io.objectio.common.config.Durations;
+import io.objectio.common.config.HostPort;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.Resources;

@@ -3,9 +3,9 @@ package io.objectio.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.cli.output.ErrorCode;
+import io.objectio.common.cluster.OsdState;
 import io.objectio.common.config.Credentials;
 import io.objectio.common.config.CredentialsFile;
-import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;

@@ -10,9 +10,9 @@ import io.objectio.protocol.meta.Checksum.Algorithm;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.EnumMap;
 
 /**
  * A request's body as an object's bytes: unframed, digested while it is read, and compared at the end with everything that was promised.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.AccountId;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
@@ -12,7 +13,6 @@ import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.ObjectKey;
 import io.objectio.common.id.SessionId;
-import io.objectio.common.checksum.CrcList;
 import io.objectio.common.time.SystemScheduler;
 import io.objectio.common.time.Ticker;
 import io.objectio.protocol.meta.Account;

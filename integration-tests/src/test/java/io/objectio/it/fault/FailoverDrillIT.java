@@ -3,8 +3,8 @@ package io.objectio.it.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.time.Ticker;
-import io.objectio.standalone.dev.Balancer;
 import io.objectio.it.cluster.DevClusterProcess;
+import io.objectio.standalone.dev.Balancer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

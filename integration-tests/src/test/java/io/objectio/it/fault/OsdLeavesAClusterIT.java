@@ -3,9 +3,9 @@ package io.objectio.it.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.DevClusterProcess;
 import io.objectio.it.cluster.OperatorCli;
-import io.objectio.common.time.Ticker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.objectio.it.fault;
 
-import io.objectio.standalone.dev.Balancer;
 import io.objectio.it.cluster.DevClusterProcess;
+import io.objectio.standalone.dev.Balancer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,19 +1,19 @@
 package io.objectio.meta.command;
 
+import io.objectio.common.buffer.Bytes;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.PgRow;
-import io.objectio.common.buffer.Bytes;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
+import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.ObjectKey;
 import io.objectio.common.id.OsdId;
-import io.objectio.common.id.Incarnation;
-import io.objectio.common.id.ShardId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
+import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.Mutation;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,19 +1,19 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.command.Command.DamagedShard;
 import io.objectio.meta.command.Command.KeepDamaged;
+import io.objectio.meta.state.DamagedBlob;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.meta.RepairReport;
-import io.objectio.meta.state.DamagedBlob;
-import io.objectio.common.cluster.ClusterMap;
 import java.time.Duration;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Shards that are damaged where they should be and that nobody can make again: they stay where they are, as the good part of them may still serve a

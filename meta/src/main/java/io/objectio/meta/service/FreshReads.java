@@ -1,6 +1,5 @@
 package io.objectio.meta.service;
 
-import java.util.concurrent.ThreadFactory;
 import io.objectio.common.lifecycle.FaultHandler;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.meta.store.StoreFailure;
@@ -8,6 +7,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.id.OsdId;
-import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.OsdState;
+import io.objectio.common.id.OsdId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.command.Command;
@@ -11,9 +11,9 @@ import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

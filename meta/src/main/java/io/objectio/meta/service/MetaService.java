@@ -1,11 +1,11 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.lifecycle.LowPriority;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.lifecycle.FaultHandler;
+import io.objectio.common.lifecycle.LowPriority;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Scheduler;

@@ -1,13 +1,13 @@
 package io.objectio.meta.state;
 
 import io.objectio.common.id.BlobId;
+import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.command.Command.DamagedShard;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.objectio.common.id.CodingScheme;
 
 /**
  * A blob with shards that could not be made again, as the disks are now.

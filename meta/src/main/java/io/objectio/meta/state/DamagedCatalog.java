@@ -1,5 +1,6 @@
 package io.objectio.meta.state;
 
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
@@ -9,7 +10,6 @@ import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowBatch;
 import io.objectio.meta.store.RowCursor;
 import io.objectio.meta.store.Rows;
-import io.objectio.common.cluster.ClusterMap;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.Fields;

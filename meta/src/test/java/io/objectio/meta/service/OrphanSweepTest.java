@@ -2,7 +2,6 @@ package io.objectio.meta.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.objectio.protocol.meta.DiskMount;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
@@ -11,6 +10,7 @@ import io.objectio.common.id.ShardId;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.meta.state.StateDriver;
+import io.objectio.protocol.meta.DiskMount;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;

@@ -8,8 +8,8 @@ import static io.objectio.meta.state.StateDriver.disk;
 import static io.objectio.meta.state.StateDriver.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.BlobId;

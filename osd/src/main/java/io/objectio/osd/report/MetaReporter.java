@@ -2,8 +2,8 @@ package io.objectio.osd.report;
 
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.FailureDomain;
-import io.objectio.common.id.DiskId;
 import io.objectio.common.id.BlobId;
+import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;

@@ -1,6 +1,5 @@
 package io.objectio.osd.segment;
 
-import io.objectio.osd.segment.LogQueue.Waiting;
 import io.objectio.common.buffer.Payload;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskEvent;
@@ -8,6 +7,7 @@ import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.index.ReplayPosition;
+import io.objectio.osd.segment.LogQueue.Waiting;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

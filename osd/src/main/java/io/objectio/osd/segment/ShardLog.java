@@ -1,11 +1,11 @@
 package io.objectio.osd.segment;
 
-import java.util.List;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.index.ReplayPosition;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package io.objectio.osd.store;
 
-import java.util.List;
-import java.util.ArrayList;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.objectio.common.buffer.Payload;
@@ -9,6 +7,8 @@ import io.objectio.common.id.ShardId;
 import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.segment.LogEntry;
 import io.objectio.osd.segment.LogOutcome;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,6 +1,5 @@
 package io.objectio.osd.store;
 
-import java.util.Iterator;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskState;
@@ -8,6 +7,7 @@ import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.segment.LogEntry;
 import io.objectio.osd.segment.LogOutcome;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -8,8 +8,8 @@ import io.objectio.osd.store.Shards;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.rocksdb.util.Environment;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.util.Environment;
 
 /** Native memory that is used after it was freed ends the process: a store that stopped while a disk was being opened once did. */
 class IndexMemoryTest {

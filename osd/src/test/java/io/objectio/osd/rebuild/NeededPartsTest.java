@@ -1,6 +1,5 @@
 package io.objectio.osd.rebuild;
 
-import java.nio.file.Path;
 import static io.objectio.osd.rebuild.RebuildFixture.only;
 import static io.objectio.osd.rebuild.RebuildFixture.without;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.RebuildResult;
 import io.objectio.protocol.osd.RebuildResult.TargetResult;
 import io.objectio.protocol.rpc.RpcException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;

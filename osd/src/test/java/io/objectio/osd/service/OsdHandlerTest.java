@@ -1,8 +1,8 @@
 package io.objectio.osd.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.buffer.CountedPayload;
@@ -30,10 +30,10 @@ import io.objectio.osd.store.WriteResult;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
-import io.objectio.protocol.osd.RebuildBlob;
-import io.objectio.protocol.osd.RebuildResult;
 import io.objectio.protocol.osd.OsdResponse.Reason;
 import io.objectio.protocol.osd.OsdResponse.ShardCheck;
+import io.objectio.protocol.osd.RebuildBlob;
+import io.objectio.protocol.osd.RebuildResult;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.RpcException;
 import io.objectio.protocol.rpc.RpcPeer;

@@ -35,7 +35,6 @@ import io.objectio.protocol.meta.Condition;
 import io.objectio.protocol.meta.DiskMount;
 import io.objectio.protocol.meta.DiskPace;
 import io.objectio.protocol.meta.DiskReport;
-import io.objectio.protocol.meta.SyncMethod;
 import io.objectio.protocol.meta.Extent;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
@@ -43,6 +42,7 @@ import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.ObjectHead;
+import io.objectio.protocol.meta.SyncMethod;
 import io.objectio.protocol.meta.VersionHead;
 import io.objectio.protocol.meta.WrittenBlob;
 import io.objectio.protocol.meta.WrittenBody;
@@ -56,10 +56,10 @@ import io.objectio.protocol.rpc.RpcPeer;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.UUID;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 /** One sample of every message, mutation and answer, the same at every run. What the golden files hold. */

@@ -1,11 +1,11 @@
 package io.objectio.repair.execute;
 
-import io.objectio.common.id.ShardId;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
+import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.meta.Mutation;

@@ -1,6 +1,5 @@
 package io.objectio.repair.execute;
 
-import java.util.concurrent.atomic.AtomicLong;
 import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
