@@ -128,7 +128,7 @@ class RebuildsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4096, LARGE})
-    @DisplayName("D20: a corrupt shard under the same id is put aside and written again in place, here and at another OSD")
+    @DisplayName("D20: a corrupt shard under the same id is replaced in place, here and at another OSD")
     void replacesADamagedShardInPlace(int length) throws Exception {
         Blob blob = cluster.stored(1, length);
         cluster.damage(2, blob, 2);

@@ -141,7 +141,7 @@ class SmallBlobsTest {
     }
 
     @Test
-    @DisplayName("D20: a damaged shard at the second disk is put aside and made again, not taken for written")
+    @DisplayName("D20: a damaged shard at the second disk is made again, not taken for written")
     void mendsADamagedShardElsewhere() throws Exception {
         Blob blob = cluster.stored(1, LENGTH, 1);
         cluster.damage(4, blob, 4);
