@@ -86,12 +86,15 @@ class HealDrillIT {
                 // The device is shared with others: what it does before and after, each time after the same rest, is what it could have done meanwhile.
                 rest(store);
                 DiskSpeed.Rates before = speed.readFourWriteOne();
+                double quiet = Double.MAX_VALUE;
                 // A store that has just been started compiles what it does for the first time. What lasts longer than a minute goes as the later ones.
                 for (String disk : DISKS) {
                     double _ = probe.p99();
                     rest(store);
+                    // The sweep of a disk that came back is not quiet, and must not make the rebuild look gentle.
+                    quiet = Math.min(quiet, probe.p99());
                     System.out.println("-- " + disk + " is lost");
-                    double rate = heal(store, disk, probe);
+                    double rate = heal(store, disk, probe, quiet);
                     rest(store);
                     DiskSpeed.Rates after = speed.readFourWriteOne();
                     compare(rate, before.meanWith(after));
@@ -130,8 +133,7 @@ class HealDrillIT {
     }
 
     /** Says its figures; bytes made in a second, from the first shard to the last. */
-    private static double heal(StandaloneProcess store, String disk, LatencyProbe probe) throws Exception {
-        double quiet = probe.p99();
+    private static double heal(StandaloneProcess store, String disk, LatencyProbe probe, double quiet) throws Exception {
         try (RepairSamples samples = new RepairSamples(new StoreNumbers(store))) {
             double storeCpu = cpuSeconds(store.pid());
             double clientCpu = cpuSeconds(ProcessHandle.current().pid());
