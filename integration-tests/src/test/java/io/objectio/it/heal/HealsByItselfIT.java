@@ -51,6 +51,7 @@ class HealsByItselfIT {
             Files.move(data.resolve("disk3"), data.resolve("disk3.gone"));
             RepairFigures.awaitLoss(store, "disk3", WHOLE_WITHIN);
             wholeWithin(store, failed, WHOLE_WITHIN);
+            assertThat(store.text()).as("the loss is a warning").containsPattern(" WARN .*disk3 before=\\w+ after=AWAY");
             String metrics = new StoreNumbers(store).metrics();
             assertThat(StoreNumbers.value(metrics, "objectio_repair_read_bytes_total")).as("bytes read: k shards for each that was lost")
                     .isEqualTo(4 * StoreNumbers.value(metrics, "objectio_repair_written_bytes_total"));

@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** The condition of one disk and who wants to know of its changes. Threads: any; the listener is called outside of the lock, in no promised order. */
 public final class DiskHealth {
@@ -58,11 +59,12 @@ public final class DiskHealth {
             after = condition.state();
         }
         if (before != after) {
-            if (after == DiskState.FAILED) {
-                log.error("disk state disk={} before={} after={} cause={}", disk, before, after, cause);
-            } else {
-                log.info("disk state disk={} before={} after={} cause={}", disk, before, after, cause);
-            }
+            Level level = switch (after) {
+                case FAILED -> Level.ERROR;
+                case SUSPECT, AWAY, FULL -> Level.WARN;
+                case HEALTHY, DRAINING -> Level.INFO;
+            };
+            log.atLevel(level).log("disk state disk={} before={} after={} cause={}", disk, before, after, cause);
             listener.changed(before, after, cause);
         }
     }
