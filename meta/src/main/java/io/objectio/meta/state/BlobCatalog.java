@@ -159,9 +159,10 @@ final class BlobCatalog {
         return exceptions;
     }
 
-    /** Has any blob behind after, up to last, a row in this family, whose keys begin with their blob's? One look in place of one for each. */
-    static boolean anyRowOf(Rows rows, Family family, PgId pg, Optional<BlobId> after, BlobId last) {
-        return rows.any(family, after.map(blob -> Keys.behind(Keys.blob(pg, blob))).orElse(Keys.pg(pg)), Keys.behind(Keys.blob(pg, last)));
+    /** Has any blob behind after, up to last, an exception? One look in place of one for each. */
+    static boolean anyException(Rows rows, PgId pg, Optional<BlobId> after, BlobId last) {
+        byte[] from = after.map(blob -> Keys.behind(Keys.blob(pg, blob))).orElse(Keys.pg(pg));
+        return rows.any(Family.EXCEPTIONS, from, Keys.behind(Keys.blob(pg, last)));
     }
 
     /** Replaces what is said of one slot of a blob; empty: it is where the group says. Moves the blob in the counts. */

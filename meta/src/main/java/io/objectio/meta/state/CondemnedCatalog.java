@@ -18,9 +18,12 @@ import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.FieldWriter;
 import io.objectio.protocol.wire.Fields;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -201,6 +204,35 @@ final class CondemnedCatalog {
     static boolean marked(Rows rows, ShardId shard, DiskId disk) {
         byte[] prefix = Keys.condemned(shard.pg(), shard.blob(), shard.index(), disk);
         return rows.any(Family.CONDEMNED, prefix, Keys.behind(prefix));
+    }
+
+    /** Those of the blobs whose shard of that index is {@link #marked} on the disk. One cursor for all, and at most two moves of it for each. */
+    static Set<BlobId> markedAmong(Rows rows, PgId pg, List<BlobId> blobs, int index, DiskId disk) {
+        Set<BlobId> marked = new HashSet<>();
+        if (blobs.isEmpty()) {
+            return marked;
+        }
+        List<BlobId> rising = blobs.stream().sorted().toList();
+        byte[] end = Keys.behind(Keys.blob(pg, rising.getLast()));
+        try (RowCursor cursor = rows.cursor(Family.CONDEMNED, Keys.blob(pg, rising.getFirst()), end)) {
+            for (BlobId blob : rising) {
+                byte[] prefix = Keys.condemned(pg, blob, index, disk);
+                if (standsBefore(cursor, prefix)) {
+                    cursor.next();
+                }
+                if (standsBefore(cursor, prefix)) {
+                    cursor.seek(prefix);
+                }
+                if (standsBefore(cursor, Keys.behind(prefix))) {
+                    marked.add(blob);
+                }
+            }
+        }
+        return marked;
+    }
+
+    private static boolean standsBefore(RowCursor cursor, byte[] key) {
+        return cursor.valid() && Arrays.compareUnsigned(cursor.key(), key) < 0;
     }
 
     /** May the disk be about to delete that shard? Then it counts for nothing there. */

@@ -99,7 +99,7 @@ final class RepairCatalog {
                 }
                 last = Optional.of(blob);
             }
-            boolean excepted = last.isPresent() && BlobCatalog.anyRowOf(rows, Family.EXCEPTIONS, group.id(), after, last.get());
+            boolean excepted = last.isPresent() && BlobCatalog.anyException(rows, group.id(), after, last.get());
             List<RepairBlob> blobs = new ArrayList<>(page.size());
             page.forEach((blob, record) -> blobs.add(blob(group, blob, record, excepted)));
             return new RepairBlobs(group, blobs, last, cursor.valid(), LostCatalog.last(rows));

@@ -132,8 +132,8 @@ final class SlotMoves {
         LossChanges losses = new LossChanges();
         byte[] all = Keys.pg(pg.id());
         byte[] from = command.from().map(blob -> Keys.next(Keys.blob(pg.id(), blob))).orElse(all);
-        boolean excepted = BlobCatalog.anyRowOf(rows, Family.EXCEPTIONS, pg.id(), command.from(), command.to());
-        boolean marked = BlobCatalog.anyRowOf(rows, Family.CONDEMNED, pg.id(), command.from(), command.to());
+        boolean excepted = BlobCatalog.anyException(rows, pg.id(), command.from(), command.to());
+        Set<BlobId> marked = CondemnedCatalog.markedAmong(rows, pg.id(), command.placed(), command.slot(), command.target());
         Advance advance = new Advance(command, pg, after, excepted, marked, SessionCatalog.oldestOpen(rows));
         int walked = 0;
         try (RowCursor cursor = rows.cursor(Family.BLOBS, from, Keys.next(Keys.blob(pg.id(), command.to())))) {
@@ -152,8 +152,8 @@ final class SlotMoves {
         return new MutationAnswer.Done();
     }
 
-    /** excepted, marked: whether any of the blobs that it passes has an exception, or a condemned copy. */
-    private record Advance(SlotAdvanced command, PgRow before, PgRow after, boolean excepted, boolean marked,
+    /** excepted: whether any of the blobs that it passes has an exception; marked: those placed whose shard is condemned on the target. */
+    private record Advance(SlotAdvanced command, PgRow before, PgRow after, boolean excepted, Set<BlobId> marked,
             Optional<SessionId> oldestOpen) {}
 
     /** The cursor goes over a blob. One that has an exception row keeps it; one that is not on the target gets one. */
@@ -170,7 +170,7 @@ final class SlotMoves {
         Slots was = Slots.of(before, blob, exceptions);
         if (placed && !LostCatalog.lostSince(rows, shard, command.target(), command.incarnation(), command.lossesSeen())
                 && !ShardHomes.holdsAnother(before, exceptions, shard, command.target())
-                && (!advance.marked() || CondemnedCatalog.reclaimed(rows, shard, command.target(), advance.oldestOpen()))) {
+                && (!advance.marked().contains(blob) || CondemnedCatalog.reclaimed(rows, shard, command.target(), advance.oldestOpen()))) {
             BlobCatalog.recount(rows, losses, before.id(), blob, record, was, Slots.of(after, blob, exceptions));
             return;
         }

@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The moves of a slot and what they say of blobs; slot 0 of the group is on disk 1, disks 7 and 8 are free. */
@@ -119,6 +120,28 @@ class SlotMovesTest {
         driver.submitWithout(new Mutation.ShardPlaced(new ShardId(PG, first, 0), B, LIFE, losses()));
         assertThat(exceptions("first")).isEmpty();
         assertThat(missing()).containsExactly(2L, 0L, 0L);
+    }
+
+    /** Every mix of condemned copies on the target and on the disks that sort before and behind it, after every other. */
+    @Test
+    void anAdvanceTakesNoShardThatTheTargetIsToDeleteWhateverElseIsCondemned() {
+        List<DiskId> disks = List.of(disk(0), B, C);
+        driver.register(5, report(0, LIFE, DiskState.HEALTHY));
+        List<BlobId> all = new ArrayList<>(List.of(first, second));
+        List<Integer> mixes = IntStream.range(0, 64).flatMap(pair -> IntStream.of(pair / 8, pair % 8)).boxed().toList();
+        for (int i = 0; i < mixes.size(); i++) {
+            all.add(put("mix" + i));
+            for (int bit = 0; bit < disks.size(); bit++) {
+                if ((mixes.get(i) >> bit & 1) != 0) {
+                    condemnCopy(new ShardId(PG, all.getLast(), 0), disks.get(bit));
+                }
+            }
+        }
+        begin(B);
+        assertThat(advance(Optional.empty(), all.getLast(), all.reversed().toArray(BlobId[]::new))).isEqualTo(new Done());
+        for (int i = 0; i < mixes.size(); i++) {
+            assertThat(exceptions("mix" + i)).as("mix " + i).isEqualTo((mixes.get(i) & 2) == 0 ? List.of() : List.of(elsewhere(A)));
+        }
     }
 
     /** A commit against a moving slot: the shard may be on either disk, by what the writer knew. */
@@ -324,6 +347,13 @@ class SlotMovesTest {
         advance(Optional.of(first), second, second);
         end();
         assertThat(driver.reading(MetaReader::mapEpoch)).isGreaterThan(begun);
+    }
+
+    /** The shard is lost, made on that disk, and brought home. */
+    private void condemnCopy(ShardId shard, DiskId disk) {
+        driver.submitWithout(new Mutation.ShardsLost(A, LIFE, List.of(shard)));
+        driver.submitWithout(new Mutation.ShardPlaced(shard, disk, LIFE, losses()));
+        driver.submitWithout(new Mutation.ShardPlaced(shard, A, LIFE, losses()));
     }
 
     private BlobId put(String key) { return put(key, A); }
