@@ -72,8 +72,8 @@ public final class MetaReader implements AutoCloseable {
                 new MetaResponse.CondemnedAre(CondemnedCatalog.find(view, disk, Math.clamp(limit, 0, MAX_CONDEMNED)));
             case MetaRequest.CompareInventory compare -> InventoryReader.compare(view, compare);
             case MetaRequest.ListRepairBlobs(var pg, var after, var gone, var limit) ->
-                repairBlobs(pg, new RepairCatalog(view, map()).page(pg, after, gone, limit));
-            case MetaRequest.GetRepairBlobs(var pg, var blobs) -> repairBlobs(pg, new RepairCatalog(view, map()).named(pg, blobs));
+                repairBlobs(pg, new RepairCatalog(view).page(pg, after, gone, limit));
+            case MetaRequest.GetRepairBlobs(var pg, var blobs) -> repairBlobs(pg, new RepairCatalog(view).named(pg, blobs));
             case MetaRequest.ListSparse _,MetaRequest.Submit _,MetaRequest.RenewSession _,MetaRequest.Heartbeat _,MetaRequest.LeaseRepair _,MetaRequest.ReportFindings _,MetaRequest.OfGroup _ ->
                 throw new IllegalArgumentException(request.getClass().getSimpleName() + " is not answered from the state alone");
         };
@@ -139,7 +139,7 @@ public final class MetaReader implements AutoCloseable {
 
     /** Blobs of a group, behind after, that lack so many shards or more; empty: there are no more. */
     public List<Gone> gone(ClusterMap map, PgRow group, Optional<BlobId> after, int least, int limit) {
-        return new RepairCatalog(view, map).gone(group, after, least, limit);
+        return new RepairCatalog(view).gone(map, group, after, least, limit);
     }
 
     public Applied applied() { return view.applied(); }

@@ -32,12 +32,8 @@ final class RepairCatalog {
     private static final int MAX_WALKED = SlotAdvanced.MAX_BLOBS_WALKED - 100;
 
     private final Rows rows;
-    private final ClusterMap map;
 
-    RepairCatalog(Rows rows, ClusterMap map) {
-        this.rows = rows;
-        this.map = map;
-    }
+    RepairCatalog(Rows rows) { this.rows = rows; }
 
     static MutationAnswer set(Step step, SetRepair command) {
         if (settings(step.rows()).version() + 1 == command.settings().version()) {
@@ -55,26 +51,26 @@ final class RepairCatalog {
     /** A page of a group's blobs, see MetaRequest.ListRepairBlobs; empty if there is no such group. */
     Optional<RepairBlobs> page(PgId pg, Optional<BlobId> after, int gone, int limit) {
         int most = Math.clamp(limit, 1, MAX_BLOBS);
-        return map.pg(pg).map(group -> gone < 0 ? all(group, after, most) : withExceptions(group, after, gone, most));
+        return PlacementCatalog.pg(rows, pg).map(group -> gone < 0 ? all(group, after, most) : withExceptions(group, after, gone, most));
     }
 
     /** The named blobs as far as they are there and not condemned; empty if there is no such group. */
     Optional<RepairBlobs> named(PgId pg, List<BlobId> blobs) {
-        return map.pg(pg).map(group -> new RepairBlobs(group,
+        return PlacementCatalog.pg(rows, pg).map(group -> new RepairBlobs(group,
                 blobs.stream().limit(MAX_BLOBS).flatMap(blob -> BlobCatalog.find(rows, pg, blob).filter(RepairCatalog::kept)
                         .map(record -> blob(group, blob, record, true)).stream()).toList(),
                 Optional.empty(), false, LostCatalog.last(rows)));
     }
 
     /** Blobs that lack so many shards or more, wherever they are in the group: a scan of it. */
-    List<MetaReader.Gone> gone(PgRow group, Optional<BlobId> after, int least, int limit) {
+    List<MetaReader.Gone> gone(ClusterMap map, PgRow group, Optional<BlobId> after, int least, int limit) {
         List<MetaReader.Gone> found = new ArrayList<>();
         Optional<BlobId> at = after;
         boolean more = true;
         while (more && found.size() < limit) {
             RepairBlobs page = all(group, at, MAX_BLOBS);
             for (RepairBlob blob : page.blobs()) {
-                int gone = gone(group, blob);
+                int gone = gone(map, group, blob);
                 if (gone >= least && found.size() < limit) {
                     found.add(new MetaReader.Gone(blob.row().blob(), gone, blob.owners()));
                 }
@@ -107,6 +103,7 @@ final class RepairCatalog {
     }
 
     private RepairBlobs withExceptions(PgRow group, Optional<BlobId> after, int gone, int limit) {
+        ClusterMap map = PlacementCatalog.map(rows);
         List<RepairBlob> page = new ArrayList<>();
         byte[] prefix = Keys.pg(group.id());
         byte[] from = after.map(blob -> Keys.behind(Keys.blob(group.id(), blob))).orElse(prefix);
@@ -123,14 +120,14 @@ final class RepairCatalog {
                 }
                 last = Optional.of(blob);
                 BlobCatalog.find(rows, group.id(), blob).filter(RepairCatalog::kept).map(record -> blob(group, blob, record, true))
-                        .filter(row -> gone(group, row) >= gone).ifPresent(page::add);
+                        .filter(row -> gone(map, group, row) >= gone).ifPresent(page::add);
             }
         }
         return new RepairBlobs(group, page, last, false, LostCatalog.last(rows));
     }
 
     /** How many shards of the blob are not on a disk that counts as there. */
-    private int gone(PgRow group, RepairBlob blob) {
+    private static int gone(ClusterMap map, PgRow group, RepairBlob blob) {
         return Integer.bitCount(Slots.of(group, blob.row().blob(), blob.row().exceptions()).gone(map, group));
     }
 
