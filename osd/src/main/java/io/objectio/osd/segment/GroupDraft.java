@@ -62,6 +62,19 @@ final class GroupDraft {
         return group.finish(number, number - 1, seed, offset);
     }
 
+    /** Whether {@link #decide} can do without the table for that shard. */
+    boolean knows(ShardId shard) {
+        return pending.containsKey(shard);
+    }
+
+    /** Asks the table for many at once, which is cheaper for neighbours. The answers hold until {@link #publish}, as nobody else changes it. */
+    void lookUp(List<ShardId> shards) throws IndexException {
+        List<Optional<IndexEntry>> entries = shards.isEmpty() ? List.of() : table.findAll(shards);
+        for (int i = 0; i < shards.size(); i++) {
+            pending.putIfAbsent(shards.get(i), entries.get(i));
+        }
+    }
+
     private Optional<IndexEntry> find(ShardId shard) throws IndexException {
         Optional<IndexEntry> inGroup = pending.get(shard);
         return inGroup != null ? inGroup : table.find(shard);

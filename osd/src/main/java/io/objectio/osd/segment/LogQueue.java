@@ -1,5 +1,6 @@
 package io.objectio.osd.segment;
 
+import io.objectio.common.id.ShardId;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,11 @@ final class LogQueue {
             Optional.ofNullable(offered.poll(millis, TimeUnit.MILLISECONDS)).ifPresent(ahead::addAll);
         }
         return poll();
+    }
+
+    /** Of the next ones, which were offered together with the last that was given out. */
+    List<ShardId> shardsAhead() {
+        return ahead.stream().map(waiting -> waiting.entry().shard()).toList();
     }
 
     /** It is the next one again. */

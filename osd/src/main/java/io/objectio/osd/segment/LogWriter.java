@@ -199,6 +199,9 @@ public final class LogWriter implements AutoCloseable {
                 return;
             }
             taken.add(waiting);
+            if (!group.knows(waiting.entry().shard())) {
+                group.lookUp(queue.shardsAhead());
+            }
             decided.add(group.decide(waiting.entry()));
             next = queue.poll();
         }

@@ -223,6 +223,21 @@ class DiskStoreTest {
         assertThat(store.describe(Shards.id(1)).join()).isEqualTo(new ShardLookup.Absent(Shards.id(1)));
     }
 
+    /** They are looked up together, before any of them is decided. */
+    @Test
+    void shardsThatShareASyncAreJudgedByWhatIsThereAndByEachOther() throws DiskRefused {
+        DiskStore store = open();
+        assertThat(store.put(Shards.put(Shards.id(2), Shards.bytes(2, 100))).join()).isInstanceOf(WriteResult.Stored.class);
+
+        List<CompletableFuture<WriteResult>> results = store.putAll(List.of(Shards.put(Shards.id(1), Shards.bytes(1, 100)),
+                Shards.put(Shards.id(2), Shards.bytes(9, 100)), Shards.put(Shards.id(3), Shards.bytes(3, 100)),
+                Shards.put(Shards.id(3), Shards.bytes(9, 100)), Shards.put(Shards.id(1), Shards.bytes(9, 100))));
+
+        assertThat(results.stream().map(CompletableFuture::join)).hasExactlyElementsOfTypes(WriteResult.Stored.class,
+                WriteResult.DifferentBytes.class, WriteResult.Stored.class, WriteResult.DifferentBytes.class,
+                WriteResult.DifferentBytes.class);
+    }
+
     @Test
     void abandonedWritesGiveSpaceAndFilesBack() throws DiskRefused, IOException {
         DiskStore store = open();
