@@ -2,11 +2,7 @@ package io.objectio.osd.store;
 
 import io.objectio.common.time.Ticker;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -25,9 +21,6 @@ import java.util.function.LongSupplier;
  */
 final class RightOfWay {
     private static final long CLIENTS_NANOS = Duration.ofSeconds(2).toNanos();
-    /** What a client finds before it in the device's queue; enough that the device works while bytes are checked. */
-    private static final int ROOM_BYTES = 4 * DiskStore.MAX_READ_BYTES;
-    private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
     private static final long PATIENCE_NANOS_PER_BYTE = 10;
     /** About a read of a small shard. */
     private static final long STEP_NANOS = 500_000;
@@ -36,31 +29,17 @@ final class RightOfWay {
         T get() throws E;
     }
 
-    private final class Turn {
-        private final long since = ticker.nanos();
-        private final int bytes;
-
-        Turn(int bytes) { this.bytes = bytes; }
-
-        /** May be called twice. */
-        void end() {
-            if (turns.remove(this)) {
-                room.release(bytes);
-            }
-        }
-    }
-
     private final Ticker ticker;
     private final LongSupplier processorsRest;
     private final LongConsumer pause;
-    private final Semaphore room = new Semaphore(ROOM_BYTES, true);
-    private final Set<Turn> turns = ConcurrentHashMap.newKeySet();
+    private final ReadRoom room;
     private final AtomicInteger clientsReading = new AtomicInteger();
     private volatile long clientAt;
 
     /** processorsRest: as {@link ProcessorShare#restNanos}; pause: holds its thread for about so many nanoseconds. */
     RightOfWay(Ticker ticker, LongSupplier processorsRest, LongConsumer pause) {
         this.ticker = ticker;
+        this.room = new ReadRoom(ticker);
         this.processorsRest = processorsRest;
         this.pause = pause;
         this.clientAt = ticker.nanos() - CLIENTS_NANOS;
@@ -81,33 +60,12 @@ final class RightOfWay {
      * while those whose turn it is look something up.
      */
     <T, E extends Exception> T forRepair(int bytes, Read<T, E> read) throws E {
-        if (ticker.nanos() - clientAt >= CLIENTS_NANOS || !awaitRoom(bytes)) {
+        if (ticker.nanos() - clientAt >= CLIENTS_NANOS) {
             return read.get();
         }
-        Turn turn = new Turn(bytes);
-        turns.add(turn);
-        try {
+        try (ReadRoom.Turn _ = room.enter(bytes)) {
             giveWay(bytes * PATIENCE_NANOS_PER_BYTE);
             return read.get();
-        } finally {
-            turn.end();
-        }
-    }
-
-    /** False if the thread is interrupted. */
-    private boolean awaitRoom(int bytes) {
-        try {
-            do {
-                for (Turn turn : turns) {
-                    if (ticker.nanos() - turn.since >= TURN_NANOS) {
-                        turn.end();
-                    }
-                }
-            } while (!room.tryAcquire(bytes, TURN_NANOS, TimeUnit.NANOSECONDS));
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 

@@ -157,7 +157,10 @@ final class Gate {
             return Optional.empty();
         } finally {
             queue.leave(ticket);
-            changed.signalAll();
+            // Where all places are taken, the end of a call wakes them.
+            if (calls < callsAllowed(ticker.nanos())) {
+                changed.signalAll();
+            }
             lock.unlock();
         }
     }
