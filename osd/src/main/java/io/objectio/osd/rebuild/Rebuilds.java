@@ -52,7 +52,7 @@ public final class Rebuilds implements Rebuilder {
      */
     private static final int SMALL_THREADS = 5;
     /** Blobs made together: one group for the log, or two. */
-    private static final int SMALL_AT_ONCE = 64;
+    private static final int SMALL_AT_ONCE = 128;
     private static final long SMALL_BYTES_AT_ONCE = 4 << 20;
     private static final long KEEP_ALIVE_SECONDS = 10;
     private static final long MAX_BLOB_BYTES = 64L << 20;

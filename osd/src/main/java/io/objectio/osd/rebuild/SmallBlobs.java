@@ -37,8 +37,8 @@ import java.util.stream.Collectors;
 final class SmallBlobs {
     /** A granule: small enough that calls cost more than bytes. */
     private static final int MAX_SHARD_BYTES = Crc.GRANULE_BYTES;
-    /** About 2 MiB, as a large shard's file: clients' reads wait behind a sync, and with 4 MiB these were their slowest. */
-    private static final int PORTIONS_OF_A_SYNC = 2;
+    /** With the portion that gets there about 2 MiB, as a large shard's file: clients' reads wait behind a sync, and with 4 MiB these were their slowest. */
+    private static final int SYNC_FROM_BYTES = 3 << 19;
 
     /** here: owns its bytes until it is given to the disk. */
     private record Made(SmallBlob blob, ShardPut here) {}
@@ -77,7 +77,7 @@ final class SmallBlobs {
             try {
                 List<List<SmallBlob>> portions = SmallReads.portions(blobs);
                 for (int i = 0; i < portions.size() && readAndMake(portions.get(i), further, made); i++) {
-                    if ((i + 1) % PORTIONS_OF_A_SYNC == 0) {
+                    if (made.stream().skip(written.size()).mapToInt(one -> one.blob().shardLength()).sum() >= SYNC_FROM_BYTES) {
                         putTheRest(made, written);
                     }
                 }

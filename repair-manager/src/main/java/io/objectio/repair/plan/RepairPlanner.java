@@ -46,8 +46,8 @@ import java.util.stream.Stream;
  * was away has left its shards there.
  */
 public final class RepairPlanner {
-    /** Small blobs lie in runs on the disks, and so many in a row are read from the same ones. */
-    private static final int SAME_SOURCES = 128;
+    /** Small blobs lie in runs on the disks, and so many in a row, of which a group has its part, are read from the same ones: a change makes a call more. */
+    private static final int SAME_SOURCES = 4096;
     /** Disks on which a MISSING shard is looked for in one attempt, beside its homes: a call names each of them for each blob. */
     private static final int MAX_SEARCHED = 128;
 

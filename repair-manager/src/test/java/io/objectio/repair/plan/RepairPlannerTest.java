@@ -164,7 +164,7 @@ class RepairPlannerTest {
     void largeBlobsAndRunsOfSmallOnesBeginAtDifferentSources() {
         assertThat(sources(planner().plan(blob(6), Set.of(), false))).startsWith(0);
         assertThat(sources(planner().plan(blob(8), Set.of(), false))).startsWith(0);
-        assertThat(sources(planner().plan(blob(300), Set.of(), false))).startsWith(2);
+        assertThat(sources(planner().plan(blob(9_000), Set.of(), false))).startsWith(2);
         BlobRow large = new BlobRow(PG, Epoch.of(1, 4), id(8), 8 << 20, 1, CrcList.of(1, 2, 3, 4, 5, 6), List.of());
         assertThat(sources(planner().plan(new RepairBlob(large, 1), Set.of(), false))).startsWith(2);
     }
