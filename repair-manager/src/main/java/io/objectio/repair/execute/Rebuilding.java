@@ -35,6 +35,9 @@ import java.util.stream.Stream;
 final class Rebuilding {
     /** Under a limit a call is what that allows in this time: larger ones are bursts for clients, and make the speed that is shown jump. */
     private static final Duration LIMITED_CALL = Duration.ofMillis(250);
+    /** More blobs go into a call only while they are one sync: the gate counts calls, and an OSD gives what is larger to several threads. */
+    private static final int MANY_BLOBS = 64;
+    private static final long BYTES_OF_MANY = 2 << 20;
 
     /**
      * @param sources works out the indexes that it was made from, which only a check asks for; none where it was there already or was not made
@@ -98,7 +101,8 @@ final class Rebuilding {
             long bytes = 0;
             for (BlobPlan plan : all) {
                 long more = shardLength(plan, scheme) * plan.targets().size();
-                if (!batch.isEmpty() && (batch.size() >= config.batchBlobs() || bytes + more > maxBytes)) {
+                boolean full = batch.size() >= config.batchBlobs() || (batch.size() >= MANY_BLOBS && bytes + more > BYTES_OF_MANY);
+                if (!batch.isEmpty() && (full || bytes + more > maxBytes)) {
                     batches.add(batch(disk, batch, scheme));
                     batch = new ArrayList<>();
                     bytes = 0;
