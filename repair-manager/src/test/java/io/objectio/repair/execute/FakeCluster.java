@@ -72,6 +72,7 @@ final class FakeCluster implements Rpc {
     final List<RepairReport.Ended> ended = new ArrayList<>();
     final List<String> problems = new ArrayList<>();
     /** Blobs of each call, and of each advance. */
+    volatile int blobBytes = 4096;
     final List<Integer> callSizes = new ArrayList<>();
     final List<Integer> advanceSizes = new ArrayList<>();
     final Set<Integer> refusing = new HashSet<>();
@@ -234,7 +235,7 @@ final class FakeCluster implements Rpc {
     private RepairBlob row(BlobId blob) {
         List<ShardException> exceptions = blobs.getOrDefault(blob, Map.of()).entrySet().stream()
                 .map(row -> new ShardException(row.getKey(), row.getValue().map(disk -> new Elsewhere(disk, LIFE)))).toList();
-        return new RepairBlob(new BlobRow(PG, Epoch.of(1, 1), blob, 4096, 1, CrcList.of(1, 2, 3, 4, 5, 6), exceptions), 1);
+        return new RepairBlob(new BlobRow(PG, Epoch.of(1, 1), blob, blobBytes, 1, CrcList.of(1, 2, 3, 4, 5, 6), exceptions), 1);
     }
 
     private MutationAnswer apply(Mutation mutation) {

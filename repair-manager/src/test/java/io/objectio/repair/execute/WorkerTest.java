@@ -28,6 +28,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class WorkerTest {
@@ -35,8 +37,10 @@ class WorkerTest {
             Duration.ofSeconds(5), Duration.ofMillis(2));
     private static final AtomicInteger RUNS = new AtomicInteger();
 
-    private static Worker start(FakeCluster cluster) {
-        Worker worker = new Worker(CONFIG, new NodeId("repair1"), RUNS.incrementAndGet(),
+    private static Worker start(FakeCluster cluster) { return start(cluster, CONFIG); }
+
+    private static Worker start(FakeCluster cluster, RepairConfig config) {
+        Worker worker = new Worker(config, new NodeId("repair1"), RUNS.incrementAndGet(),
                 new MetaDoor(cluster, List.of(FakeCluster.META), Ticker.system()), cluster, Ticker.system());
         worker.start();
         return worker;
@@ -71,6 +75,20 @@ class WorkerTest {
         assertThat(cluster.lacking()).isEmpty();
         assertThat(cluster.problems).isEmpty();
         assertThat(cluster.shardsRead).isEqualTo(4_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"64, 120, 5", "96, 85, 40", "256, 64, 61"})
+    @DisplayName("R23: a call takes more than 64 blobs only as long as they are one sync")
+    void callsGrowOnlyForTheSmallestShards(int blobKiB, int first, int second) throws Exception {
+        FakeCluster cluster = filled(1, 0, 125);
+        cluster.blobBytes = blobKiB << 10;
+        cluster.lose(3, 7);
+
+        try (Worker _ = start(cluster, RepairConfig.DEFAULT)) {
+            await(cluster::moved);
+        }
+        assertThat(cluster.callSizes).containsExactly(first, second);
     }
 
     @Test
