@@ -71,6 +71,7 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
 
     private long waitingForRoom() {
         return Thread.getAllStackTraces().entrySet().stream().filter(thread -> thread.getKey().getName().startsWith(threads(other)))
-                .filter(thread -> Stream.of(thread.getValue()).anyMatch(frame -> frame.getMethodName().equals("awaitRoom"))).count();
+                .filter(thread -> Stream.of(thread.getValue()).anyMatch(frame -> frame.getClassName().equals(ReadRoom.class.getName())))
+                .count();
     }
 }
