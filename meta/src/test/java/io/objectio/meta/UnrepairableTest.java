@@ -199,6 +199,22 @@ class UnrepairableTest {
     }
 
     @Test
+    @DisplayName("S30: ok-to-stop counts damaged shards: an object with three of them is not among those that a stop would cost")
+    void damagedShardsCountInOkToStop() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            PgRow pg = store.group();
+            BucketId bucket = store.createBucket(1, "photos");
+            BlobId blob = store.putObject(bucket, "damaged", 2);
+            store.putObject(bucket, "whole", 3);
+            assertThat(effectsOfAStop(store)).contains("Reads: 2 objects could not be read until it is back");
+
+            cannotBeMended(store, new ShardId(pg.id(), blob, 0), new ShardId(pg.id(), blob, 1), new ShardId(pg.id(), blob, 2));
+
+            assertThat(effectsOfAStop(store)).contains("Reads: 1 objects could not be read until it is back");
+        }
+    }
+
+    @Test
     @DisplayName("three damaged shards are read again by a new leader, and when verify --full finds them good")
     void whatCountsAsLostIsReadAgain() throws Exception {
         try (RepairFixture store = new RepairFixture(directory)) {
@@ -218,6 +234,10 @@ class UnrepairableTest {
             assertThat(store.awaitTask("rm1", RepairTask.Check.class).blobs())
                     .containsExactly(new RepairTask.CheckedBlob(pg.id(), blob, List.of(0, 1, 2)));
         }
+    }
+
+    private static List<String> effectsOfAStop(RepairFixture store) throws Exception {
+        return ((AdminResponse.StopCheck) store.ask(new AdminRequest.CheckStop("osd1"))).effects();
     }
 
     private static AdminResponse.DiskFailPlan planToFail(RepairFixture store, DiskId disk) throws Exception {

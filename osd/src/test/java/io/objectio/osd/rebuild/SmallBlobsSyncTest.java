@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One request with more small shards than go into a sync. */
 @Timeout(120)
@@ -39,15 +41,16 @@ class SmallBlobsSyncTest {
     private RebuildFixture cluster;
 
     @BeforeEach
-    void start() throws Exception {
-        cluster = new RebuildFixture();
-        for (int i = 0; i < OF_A_SYNC + 4; i++) {
-            blobs.add(cluster.stored(i, LENGTH, LOST));
-        }
-    }
+    void start() throws Exception { cluster = new RebuildFixture(); }
 
     @AfterEach
     void stop() throws Exception { cluster.close(); }
+
+    private void store(int count, int length) throws Exception {
+        for (int i = 0; i < count; i++) {
+            blobs.add(cluster.stored(i, length, LOST));
+        }
+    }
 
     private CompletableFuture<List<RebuildResult>> rebuild() {
         List<RebuildBlob> wanted = blobs.stream().map(blob -> cluster.wanted(blob, without(LOST), cluster.at(LOST, TARGET))).toList();
@@ -59,6 +62,7 @@ class SmallBlobsSyncTest {
     @Test
     @DisplayName("two portions are written before the third is read: clients' reads wait behind a longer sync")
     void writesWhileItReadsOn() throws Exception {
+        store(OF_A_SYNC + 4, LENGTH);
         CompletableFuture<Message> held = new CompletableFuture<>();
         ShardId last = blobs.getLast().shard(0);
         cluster.intercept = request -> Optional.of(held)
@@ -75,9 +79,11 @@ class SmallBlobsSyncTest {
         assertThat(get(results)).allMatch(result -> only(result) instanceof TargetResult.Placed);
     }
 
-    @Test
+    @ParameterizedTest(name = "{0} blobs of {1} KiB")
+    @CsvSource({"32, 256", "128, 64"})
     @DisplayName("R21: wherever the power is cut, each shard that was answered as placed is there, and the same request makes the others")
-    void keepsWhatItAnsweredAfterACutBetweenSyncs() throws Exception {
+    void keepsWhatItAnsweredAfterACutBetweenSyncs(int count, int kiB) throws Exception {
+        store(count, kiB << 10);
         RebuildFixture.Node target = cluster.nodes.get(TARGET);
         List<Integer> placedByCut = new ArrayList<>();
         for (int cut = 1;; cut++) {
