@@ -10,6 +10,7 @@ import io.objectio.repair.plan.BlobPlan;
 import io.objectio.repair.plan.Outcome;
 import io.objectio.repair.plan.RepairPlanner;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +74,12 @@ final class ExceptionsRun implements TaskRun {
         }
         ClusterMap map = tools.meta().mapWith(page.group());
         RepairPlanner planner = new RepairPlanner(map, page.group(), task.lease());
-        List<BlobPlan> plans = page.blobs().stream().map((RepairBlob blob) -> planner.plan(blob, Set.of(), false)).toList();
+        tools.failedTries().see(map, tools.ticker().nanos());
+        List<BlobPlan> plans = new ArrayList<>();
+        for (RepairBlob blob : page.blobs()) {
+            BlobPlan plan = planner.plan(blob, Set.of(), false);
+            tools.failedTries().rests(plan, tools.ticker().nanos()).ifPresentOrElse(why -> cause = why, () -> plans.add(plan));
+        }
         Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(plans, page.group().scheme(), task.spares() <= 0);
         Set<ShardId> taken = Placing.tell(tools.meta(), map, plans, made, page.losses());
         Placing.reportDamaged(tools.meta(), made.values());
@@ -105,6 +111,18 @@ final class ExceptionsRun implements TaskRun {
             if (whole && task.gone() > 0) {
                 tools.figures().whole(plan.blob().owners());
             }
+            remember(plan, made);
+        }
+    }
+
+    /** As failed only where none of its shards has a chance. */
+    private void remember(BlobPlan plan, Map<ShardId, Rebuilding.Made> made) {
+        List<Outcome> outcomes = plan.targets().stream().map(target -> Placing.outcome(plan, target.place().index(), made)).toList();
+        if (!outcomes.isEmpty() && outcomes.getFirst() instanceof Outcome.Unrepairable(var why, var _)
+                && outcomes.stream().allMatch(Outcome.Unrepairable.class::isInstance)) {
+            tools.failedTries().failed(plan, why, tools.ticker().nanos());
+        } else {
+            tools.failedTries().forget(plan);
         }
     }
 }

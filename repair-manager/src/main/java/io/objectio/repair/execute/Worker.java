@@ -43,7 +43,7 @@ public final class Worker implements AutoCloseable {
     public Worker(RepairConfig config, NodeId node, long run, MetaDoor meta, Rpc rpc, Ticker ticker) {
         this.node = node;
         this.run = run;
-        this.tools = new Tools(meta, rpc, config, new Gate(config, ticker), figures, ticker);
+        this.tools = new Tools(meta, rpc, config, new Gate(config, ticker), figures, new FailedTries(), ticker);
     }
 
     public WorkerFigures figures() { return figures; }
