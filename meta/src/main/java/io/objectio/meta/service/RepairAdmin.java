@@ -130,7 +130,7 @@ final class RepairAdmin {
         }
         boolean allWait = view.candidates().stream().allMatch(candidate -> view.waiting().containsKey(candidate.work()));
         if (allWait) {
-            return (waiting > 0 ? noDisk(map, waiting) + "; of the rest " : "") + "the last try failed, tried again soon: "
+            return (waiting > 0 ? noDisk(map, waiting) + "; of the rest " : "") + "the last try failed, tried again later: "
                     + view.waiting().values().iterator().next();
         }
         String limit = settings.bytesPerSecond() > 0 ? "limited by an operator to " + new ByteRate(settings.bytesPerSecond()) + "; " : "";
