@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PgChooser {
     /**
+     * Where the shards of a blob go.
+     *
      * @param absent   slots that are not to be written, at most one
      * @param standIns disks that take the shards of other slots in place of their own
      */

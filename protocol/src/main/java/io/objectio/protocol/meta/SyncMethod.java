@@ -1,6 +1,6 @@
 package io.objectio.protocol.meta;
 
-/** How a disk makes the groups of its log durable. */
+/** How a disk makes the groups of its log durable. Append-only: the ordinal is the byte form, also in logs of metadata. */
 public enum SyncMethod {
     /** Not open, or read-only. */
     NONE,

@@ -148,10 +148,12 @@ public final class ClusterCodec {
     }
 
     /** Logs of metadata have reports from before there was a method: it is in the bits of the sync's time that were always 0. */
+    @SuppressWarnings("EnumOrdinal") // the order is the format, as in Fields.putEnum
     static void putPace(FieldWriter out, DiskPace pace) {
         out.i32(pace.read()).i32(pace.method().ordinal() << METHOD_SHIFT | Math.min(pace.sync(), MAX_SYNC_MICROS));
     }
 
+    @SuppressWarnings("EnumOrdinal")
     static DiskPace getPace(FieldReader in) {
         int read = in.i32();
         int sync = in.i32();
