@@ -8,20 +8,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pages of one disk's log that could not be read while it was replayed. One bad sector is not a bad disk: what was on it counts as damage, and the
+ * Pages of one disk's log that could not be read in a pass over it: a replay, or a compaction. One bad sector is not a bad disk: what was on it counts as damage, and the
  * rest of the log is taken in.
  *
  * <pre>
  * a page that cannot be read                    what follows
- * for the first time                            the opening fails, and is tried again later
- * and could not be in an earlier opening        it is given as bytes that no CRC takes for good
- * and is one of more than MOST_PAGES            the opening fails, each time
+ * for the first time                            the pass fails, and is tried again later
+ * and could not be in an earlier pass           it is given as bytes that no CRC takes for good
+ * and is one of more than MOST_PAGES            the pass fails, each time
  * </pre>
  *
  * <p>Why not at once: a loose cable or a controller that resets lets reads fail on several disks together, and records that are good must not
  * count as lost on all of them.
  *
- * <p>Lives as long as the process. One opening of the disk at a time.
+ * <p>Those of replays live as long as the process. One pass at a time.
  */
 public final class BadSectors {
     /** Each costs seconds until the disk gives up, and a disk with many is about to die. */
@@ -33,12 +33,14 @@ public final class BadSectors {
 
     private record Page(long segment, long offset) {}
 
-    /** With the opening in which it failed first. */
+    /** With the pass in which it failed first. */
     private final Map<Page, Integer> failed = new HashMap<>();
-    private int opening;
+    private int pass;
 
-    /** The log is replayed from its checkpoint on, once more. */
-    void begin() { opening++; }
+    /** Another pass begins. */
+    void begin() { pass++; }
+
+    int count() { return failed.size(); }
 
     /** As the segment's file reads, but for pages that are known to be bad. */
     int read(Segment segment, ByteBuffer target, long offset) throws DiskIoException {
@@ -53,7 +55,7 @@ public final class BadSectors {
         }
     }
 
-    /** All pages before it fails, so that the next opening knows the whole place. */
+    /** All pages before it fails, so that the next pass knows the whole place. */
     private int readPages(Segment segment, ByteBuffer target, long offset, DiskIoException failure) throws DiskIoException {
         int from = target.position();
         int limit = Math.clamp(segment.file().length() - offset + from, from, target.limit());
@@ -84,9 +86,9 @@ public final class BadSectors {
                 throw failure;
             }
             log.warn("log cannot be read segment={} offset={}", page.segment(), page.offset(), failure);
-            failed.put(page, opening);
+            failed.put(page, pass);
         }
-        return failed.getOrDefault(page, opening) < opening;
+        return failed.getOrDefault(page, pass) < pass;
     }
 
     /** Whether a page from offset on to the segment's end is bad. */

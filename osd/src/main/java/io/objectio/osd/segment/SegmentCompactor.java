@@ -5,12 +5,9 @@ import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.index.ReplayPosition;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Moves what lives in one closed segment to the log's end and removes the segment.
@@ -22,70 +19,58 @@ import java.util.concurrent.CompletableFuture;
  * CHECKPOINT                  never
  * </pre>
  *
+ * <p>Bad bytes are passed over as replay does it. They may hide records that are good, so the whole index is then searched for rows that still point into the
+ * segment. It stays as long as one of its shards is damaged: that is replaced first, with the help of its good parts.
+ *
  * <p>The order that a crash may cut anywhere: copies durable, index flushed past the segment, segment unlinked, directory synced. A copy that
- * a crash leaves beside its source is the same shard with the same sequence. A segment with damage in it is left alone: what is damaged is
- * replaced first. Readers that hold the segment go on. One at a time on a disk.
+ * a crash leaves beside its source is the same shard with the same sequence. Readers that hold the segment go on. One at a time on a disk.
  */
 public final class SegmentCompactor {
-    /** What became of it. */
+    /** What became of it. Unless it is done, the segment stays. */
     public sealed interface Result {
         record Done(long recordsCopied, long bytesCopied, long bytesFreed) implements Result {}
 
         record Skipped(String why) implements Result {}
 
-        /** A part of the segment cannot be read; the segment stays. */
-        record Unreadable(DiskIoException failure) implements Result {}
+        /** This shard's record is damaged. */
+        record Damaged(ShardId shard) implements Result {}
+
+        /** again: the next try will get past these sectors. */
+        record Unreadable(DiskIoException failure, boolean again) implements Result {}
     }
 
-    /** Copies on their way to the log at once; small, so that foreground writes queue behind little. */
-    private static final int MAX_IN_FLIGHT_BYTES = 4 << 20;
-    private static final String STOPPED = "the disk takes no writes any more, or is being closed";
+    private static final Result STOPPED = new Result.Skipped("the disk takes no writes any more, or is being closed");
+    private static final int PAGE_ROWS = 10_000;
+    /** What a row of the index counts for the pace. */
+    private static final int ROW_BYTES = 100;
 
     private final SegmentSet segments;
     private final ShardTable table;
-    private final LogWriter writer;
-    private final SegmentMaker maker;
-    private final SegmentUse use;
+    private final BadSectors badSectors;
     private final CopyPace pace;
-    /** Holds what is in flight, and one record more. Direct memory of each record's own would only come back with the next garbage collection. */
-    private final ByteBuffer copies = ByteBuffer.allocateDirect(MAX_IN_FLIGHT_BYTES + LogConfig.MAX_RECORD_BYTES);
-    private final List<CompletableFuture<LogOutcome>> inFlight = new ArrayList<>();
-    private int inFlightBytes;
-    private long recordsCopied;
-    private long bytesCopied;
+    private final RecordCopies copies;
 
-    /** @param pace asked before a group is read and before a record is copied */
-    public SegmentCompactor(SegmentSet segments, ShardTable table, LogWriter writer, SegmentMaker maker, SegmentUse use, CopyPace pace) {
+    /**
+     * @param badSectors what earlier compactions of this log could not read
+     * @param pace       asked for each group that is read and each record that is copied
+     */
+    SegmentCompactor(SegmentSet segments, ShardTable table, LogWriter writer, BadSectors badSectors, CopyPace pace) {
         this.segments = segments;
         this.table = table;
-        this.writer = writer;
-        this.maker = maker;
-        this.use = use;
+        this.badSectors = badSectors;
         this.pace = pace;
+        this.copies = new RecordCopies(writer);
     }
 
-    /** Whether the writer is done with the segment. */
-    public static boolean isClosed(long segment, LogWriter writer, SegmentMaker maker) {
-        return segment < maker.firstSequence() || segment < writer.currentSegment();
-    }
-
-    public Result compact(long sequence) throws DiskIoException, IndexException {
-        if (!isClosed(sequence, writer, maker)) {
-            return new Result.Skipped("segment " + sequence + " is not closed");
-        }
-        try {
-            Optional<String> refused = copyLive(sequence);
-            if (refused.isPresent()) {
-                settle();
-                return new Result.Skipped(refused.get());
-            }
-        } catch (DiskIoException e) {
-            settle();
-            return new Result.Unreadable(e);
+    /** Of a segment that the writer is done with. */
+    Result compact(long sequence) throws DiskIoException, IndexException {
+        Optional<Result> ended = copyLive(sequence);
+        if (ended.isPresent()) {
+            copies.settle();
+            return ended.get();
         }
         // Moves the log's end past the segment even where nothing lived, so that the replay position cannot stay in it.
-        Optional<String> refused = submit(new LogEntry.Checkpoint(table.position().nextGroup() - 1));
-        refused = refused.isPresent() ? refused : settle();
+        Optional<String> refused = copies.submit(new LogEntry.Checkpoint(table.position().nextGroup() - 1)).or(copies::settle);
         if (refused.isPresent()) {
             return new Result.Skipped(refused.get());
         }
@@ -95,83 +80,81 @@ public final class SegmentCompactor {
         }
         long freed = segments.known().getOrDefault(sequence, 0L);
         segments.remove(sequence);
-        use.gone(sequence);
-        return new Result.Done(recordsCopied, bytesCopied, freed);
+        return new Result.Done(copies.records(), copies.bytes(), freed);
     }
 
-    private Optional<String> copyLive(long sequence) throws DiskIoException, IndexException {
-        Optional<Segment> held = segments.hold(sequence);
-        if (held.isEmpty()) {
-            return Optional.of(segments.isKnown(sequence) ? "both headers are bad" : "there is no segment " + sequence);
-        }
+    /** Here and below: how the compaction ends early; empty if it goes on. */
+    private Optional<Result> copyLive(long sequence) throws IndexException {
+        badSectors.begin();
+        int known = badSectors.count();
         try {
-            return copyLive(held.get());
-        } finally {
-            held.get().letGo();
+            Optional<Segment> held = segments.hold(sequence);
+            if (held.isEmpty()) {
+                return Optional
+                        .of(new Result.Skipped(segments.isKnown(sequence) ? "both headers are bad" : "there is no segment " + sequence));
+            }
+            try {
+                return copyGroups(sequence, new SegmentScanner(held.get(), badSectors::read));
+            } finally {
+                held.get().letGo();
+            }
+        } catch (DiskIoException e) {
+            return Optional.of(new Result.Unreadable(e, badSectors.count() > known));
         }
     }
 
-    private Optional<String> copyLive(Segment segment) throws DiskIoException, IndexException {
-        SegmentScanner scanner = new SegmentScanner(segment);
+    private Optional<Result> copyGroups(long sequence, SegmentScanner scanner) throws DiskIoException, IndexException {
+        boolean badBytes = false;
         long at = SegmentHeader.GROUPS_AT;
         while (at < scanner.end()) {
             Optional<SegmentScanner.Group> group = scanner.groupAt(at);
             if (group.isEmpty()) {
                 Optional<Long> next = scanner.findGroup(at);
-                return next.isPresent() || scanner.nonZeroBytes(at) > 0 ? Optional.of("damaged at " + at) : settle();
+                badBytes |= next.isPresent() || scanner.nonZeroBytes(at) > 0;
+                at = next.orElse(scanner.end());
+                continue;
             }
-            if (!group.get().bad().isEmpty()) {
-                return Optional.of("damaged: " + group.get().bad().getFirst());
-            }
+            badBytes |= !group.get().bad().isEmpty();
             if (!pace.await(group.get().header().length())) {
                 return Optional.of(STOPPED);
             }
             for (SegmentScanner.Found record : group.get().records()) {
-                Optional<String> refused = copyIfLive(segment, record);
-                if (refused.isPresent()) {
-                    return refused;
+                Optional<Result> ended = isNeeded(sequence, record) ? copy(sequence, scanner, record) : Optional.empty();
+                if (ended.isPresent()) {
+                    return ended;
                 }
             }
             at += group.get().header().length();
         }
-        return settle();
+        Optional<Result> ended = copies.settle().map(Result.Skipped::new);
+        return ended.isEmpty() && badBytes ? copyByIndex(sequence, scanner) : ended;
     }
 
-    private Optional<String> copyIfLive(Segment segment, SegmentScanner.Found record) throws DiskIoException, IndexException {
-        RecordHeader header = record.header();
-        ShardId shard = header.shard();
-        IndexEntry source = new IndexEntry(IndexEntry.Kind.QUARANTINED, segment.sequence(), record.offset(), 0, 0, 0, 0, 0);
-        switch (header.type()) {
-            case CHECKPOINT -> {
-                return Optional.empty();
-            }
-            case TOMBSTONE -> {
-                if (!mayStillHide(segment.sequence(), header.extra())) {
-                    return Optional.empty();
+    private Optional<Result> copyByIndex(long sequence, SegmentScanner scanner) throws DiskIoException, IndexException {
+        List<Map.Entry<ShardId, IndexEntry>> page = table.list(Optional.empty(), PAGE_ROWS);
+        while (!page.isEmpty()) {
+            for (Map.Entry<ShardId, IndexEntry> row : page) {
+                Optional<Result> ended = row.getValue().segment() == sequence
+                        ? copy(scanner, row.getKey(), row.getValue())
+                        : Optional.empty();
+                if (ended.isPresent()) {
+                    return ended;
                 }
             }
-            case SHARD, LARGE, QUARANTINED -> {
-                Optional<IndexEntry> entry = table.find(shard);
-                if (entry.isEmpty() || !entry.get().samePlace(source)) {
-                    return Optional.empty();
-                }
-                if (!record.dataGood()) {
-                    return Optional.of("shard " + shard + " at " + record.offset() + " is damaged");
-                }
+            if (!pace.await(page.size() * ROW_BYTES)) {
+                return Optional.of(STOPPED);
             }
+            page = table.list(Optional.of(page.getLast().getKey()), PAGE_ROWS);
         }
-        if (!pace.await(header.recordLength())) {
-            return Optional.of(STOPPED);
-        }
-        ByteBuffer bytes = copies.slice(inFlightBytes, header.recordLength());
-        segment.file().read(bytes, record.offset());
-        bytes.flip();
-        if (bytes.remaining() < header.recordLength()) {
-            return Optional.of("the record at " + record.offset() + " is cut off");
-        }
-        recordsCopied++;
-        bytesCopied += header.recordLength();
-        return submit(new LogEntry.Copy(header, source, bytes));
+        return Optional.empty();
+    }
+
+    private boolean isNeeded(long sequence, SegmentScanner.Found record) throws IndexException {
+        return switch (record.header().type()) {
+            case CHECKPOINT -> false;
+            case TOMBSTONE -> mayStillHide(sequence, record.header().extra());
+            case SHARD, LARGE, QUARANTINED -> table.find(record.header().shard()).filter(place(sequence, record)::samePlace).isPresent();
+        };
     }
 
     /** Whether a segment is left, other than the one that goes, that is not newer than the tombstone's first writing. */
@@ -179,37 +162,22 @@ public final class SegmentCompactor {
         return segments.known().headMap(firstWrittenIn, true).keySet().stream().anyMatch(segment -> segment != leaving);
     }
 
-    private Optional<String> submit(LogEntry entry) {
-        Optional<CompletableFuture<LogOutcome>> outcome = writer.submit(entry);
-        if (outcome.isEmpty()) {
-            return Optional.of("the log's queue is full");
-        }
-        inFlight.add(outcome.get());
-        inFlightBytes += entry.waitingBytes();
-        return inFlightBytes > MAX_IN_FLIGHT_BYTES ? settle() : Optional.empty();
+    private Optional<Result> copy(SegmentScanner scanner, ShardId shard, IndexEntry entry) throws DiskIoException {
+        Optional<SegmentScanner.Found> record = scanner.recordAt(entry.offset(), (int) SegmentUse.recordBytes(entry))
+                .filter(found -> found.header().shard().equals(shard));
+        return record.isPresent() ? copy(entry.segment(), scanner, record.get()) : Optional.of(new Result.Damaged(shard));
     }
 
-    private Optional<String> settle() {
-        Optional<String> refused = Optional.empty();
-        for (CompletableFuture<LogOutcome> outcome : inFlight) {
-            switch (outcome.join()) {
-                case LogOutcome.Done _,LogOutcome.Nothing _ -> {
-                }
-                case LogOutcome.Different _ -> refused = Optional.of("a copy met other bytes");
-                case LogOutcome.NoSpace(String cause) -> refused = Optional.of(cause);
-                case LogOutcome.Refused(String cause) -> refused = Optional.of(cause);
-                case LogOutcome.Unknown(String cause) -> refused = Optional.of(cause);
-            }
+    private Optional<Result> copy(long sequence, SegmentScanner scanner, SegmentScanner.Found record) {
+        if (!record.dataGood()) {
+            return Optional.of(new Result.Damaged(record.header().shard()));
         }
-        inFlight.clear();
-        inFlightBytes = 0;
-        return refused;
+        return pace.await(record.header().recordLength())
+                ? copies.copy(record.header(), place(sequence, record), scanner.bytesOf(record)).map(Result.Skipped::new)
+                : Optional.of(STOPPED);
     }
 
-    /** All segments that could be compacted, oldest first, with their lengths. */
-    public static Map<Long, Long> closed(SegmentSet segments, LogWriter writer, SegmentMaker maker) {
-        Map<Long, Long> known = segments.known();
-        known.keySet().removeIf(segment -> !isClosed(segment, writer, maker));
-        return known;
+    private static IndexEntry place(long sequence, SegmentScanner.Found record) {
+        return new IndexEntry(IndexEntry.Kind.QUARANTINED, sequence, record.offset(), 0, 0, 0, 0, 0);
     }
 }

@@ -39,12 +39,8 @@ final class SegmentScanner {
     private final long end;
     private final ByteBuffer searchBuffer;
     private ByteBuffer groupBuffer = ByteBuffer.allocateDirect(16 << 10);
+    private long bufferedFrom;
     private long lastNonZero;
-
-    /** Fails where the file cannot be read. */
-    SegmentScanner(Segment segment) throws DiskIoException {
-        this(segment, (one, target, offset) -> one.file().read(target, offset));
-    }
 
     SegmentScanner(Segment segment, Reads reads) throws DiskIoException {
         this.segment = segment;
@@ -102,14 +98,29 @@ final class SegmentScanner {
         return lastNonZero - from;
     }
 
-    private Group readGroup(GroupHeader header, long offset) throws DiskIoException {
-        int length = header.length();
+    /** The record of that length that stands exactly at offset, whatever became of its group's header. */
+    Optional<Found> recordAt(long offset, int length) throws DiskIoException {
+        return recordAt(read(offset, length), 0, offset);
+    }
+
+    /** As they were checked; there until the next group or record is read. */
+    ByteBuffer bytesOf(Found record) {
+        return groupBuffer.slice((int) (record.offset() - bufferedFrom), record.header().recordLength());
+    }
+
+    private ByteBuffer read(long offset, int length) throws DiskIoException {
         if (groupBuffer.capacity() < length) {
             groupBuffer = ByteBuffer.allocateDirect(length);
         }
-        ByteBuffer bytes = groupBuffer.clear().limit(length);
-        int count = reads.read(segment, bytes, offset);
-        bytes.flip();
+        bufferedFrom = offset;
+        reads.read(segment, groupBuffer.clear().limit(length), offset);
+        return groupBuffer.flip();
+    }
+
+    private Group readGroup(GroupHeader header, long offset) throws DiskIoException {
+        int length = header.length();
+        ByteBuffer bytes = read(offset, length);
+        int count = bytes.limit();
         List<Found> records = new ArrayList<>();
         List<LogDamage> bad = new ArrayList<>();
         int at = GroupHeader.BYTES;

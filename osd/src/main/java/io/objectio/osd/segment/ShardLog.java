@@ -25,6 +25,8 @@ public final class ShardLog implements AutoCloseable {
     private final SegmentReader reader;
     private final SegmentUse use;
     private final RemovedSegments removed;
+    /** Of compaction. */
+    private final BadSectors badSectors = new BadSectors();
 
     private ShardLog(SegmentSet segments, ShardTable table, SegmentMaker maker, LogWriter writer,
             SegmentUse use, BooleanSupplier present) {
@@ -78,9 +80,19 @@ public final class ShardLog implements AutoCloseable {
         return covered;
     }
 
+    /** One at a time. */
     public SegmentCompactor.Result compact(long segment, CopyPace pace) throws DiskIoException, IndexException {
-        return new SegmentCompactor(segments, table, writer, maker, use, pace).compact(segment);
+        if (!isClosed(segment)) {
+            return new SegmentCompactor.Result.Skipped("segment " + segment + " is not closed");
+        }
+        SegmentCompactor.Result result = new SegmentCompactor(segments, table, writer, badSectors, pace).compact(segment);
+        if (result instanceof SegmentCompactor.Result.Done) {
+            use.gone(segment);
+        }
+        return result;
     }
+
+    private boolean isClosed(long segment) { return segment < maker.firstSequence() || segment < writer.currentSegment(); }
 
     /** How much of each segment is needed. */
     public SegmentUse use() { return use; }
@@ -113,7 +125,9 @@ public final class ShardLog implements AutoCloseable {
 
     /** Segments that the writer is done with, with their lengths. */
     public Map<Long, Long> closedSegments() {
-        return SegmentCompactor.closed(segments, writer, maker);
+        Map<Long, Long> known = segments.known();
+        known.keySet().removeIf(segment -> !isClosed(segment));
+        return known;
     }
 
     public long totalBytes() { return segments.totalBytes(); }

@@ -51,10 +51,12 @@ final class CompactionRunner {
     private final AtomicLong deletedRows = new AtomicLong();
     private long syncedBytes = -1;
     private int idleTicks;
-    /** Segments that could not be compacted: others come first, and these are tried again later, unless they are unreadable. */
+    /** Segments that could not be compacted: others come first, and these are tried again later, unless they are one of the two below. */
     private final Set<Long> passedOver = ConcurrentHashMap.newKeySet();
-    /** Segments with a bad sector: they stay until the disk is opened anew. */
+    /** Segments with more than a few bad sectors: they stay until the disk is opened anew. */
     private final Set<Long> unreadable = ConcurrentHashMap.newKeySet();
+    /** Segments that are not read again before this shard of theirs is replaced or deleted. */
+    private final Map<Long, ShardId> damaged = new ConcurrentHashMap<>();
     private int ticks;
     /** The last look at a disk that nobody writes to found nothing to do. */
     private volatile boolean atRest;
@@ -72,7 +74,7 @@ final class CompactionRunner {
     /** Begins what is due, unless something runs or the disk takes no writes. */
     void tick(long now) {
         if (++ticks % RETRY_TICKS == 0) {
-            passedOver.retainAll(unreadable);
+            passedOver.removeIf(segment -> !unreadable.contains(segment) && !damaged.containsKey(segment));
             atRest = false;
         }
         pace.fill(now, health.state() == DiskState.FULL ? FULL_TIMES : 1);
@@ -98,6 +100,7 @@ final class CompactionRunner {
                 countPage();
                 return true;
             }
+            forgetMended();
             Optional<Long> segment = CompactionChoice.choose(figures(), passedOver);
             if (segment.isPresent()) {
                 compact(segment.get(), pace);
@@ -115,6 +118,16 @@ final class CompactionRunner {
             return false;
         } finally {
             busy.set(false);
+        }
+    }
+
+    private void forgetMended() throws IndexException {
+        for (Map.Entry<Long, ShardId> one : damaged.entrySet()) {
+            long segment = one.getKey();
+            if (shardLog.table().find(one.getValue()).filter(entry -> entry.segment() == segment).isEmpty()) {
+                damaged.remove(segment);
+                passedOver.remove(segment);
+            }
         }
     }
 
@@ -150,15 +163,24 @@ final class CompactionRunner {
                     yield new CompactionResult.Compacted(segment, records, bytes, freed);
                 }
                 case SegmentCompactor.Result.Skipped(String why) -> {
-                    // A damaged one waits for scrub and repair; other reasons pass.
                     log.debug("segment not compacted disk={} segment={} why={}", disk, segment, why);
                     passedOver.add(segment);
                     yield new CompactionResult.Skipped(segment, why);
                 }
-                case SegmentCompactor.Result.Unreadable(DiskIoException failure) -> {
-                    log.warn("segment cannot be read and is not compacted disk={} segment={}", disk, segment, failure);
+                case SegmentCompactor.Result.Damaged(ShardId shard) -> {
+                    log.warn(
+                            "segment keeps its space until a damaged shard is replaced, which `scrub start` brings about disk={} segment={} shard={}",
+                            disk, segment, shard);
+                    damaged.put(segment, shard);
+                    passedOver.add(segment);
+                    yield new CompactionResult.Skipped(segment, "shard " + shard + " is damaged");
+                }
+                case SegmentCompactor.Result.Unreadable(DiskIoException failure, boolean again) -> {
+                    log.warn("segment cannot be read and is not compacted disk={} segment={} triedAgain={}", disk, segment, again, failure);
                     health.readFailed(failure);
-                    unreadable.add(segment);
+                    if (!again) {
+                        unreadable.add(segment);
+                    }
                     passedOver.add(segment);
                     yield new CompactionResult.Skipped(segment, String.valueOf(failure.getMessage()));
                 }

@@ -72,6 +72,8 @@ final class LogHarness {
         return new LogHarness(disk.copy(), indexes.copy(), otherSeed);
     }
 
+    LogHarness copyWithoutIndex() { return new LogHarness(disk.copy(), new MemoryIndexes(), seed); }
+
     LogReplay.Result open() throws DiskIoException, IndexException {
         ManualTime time = new ManualTime();
         ShardIndex index = indexes.open(ROOT);

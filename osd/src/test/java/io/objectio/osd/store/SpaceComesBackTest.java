@@ -243,7 +243,7 @@ class SpaceComesBackTest {
     }
 
     @Test
-    @DisplayName("a segment with a bad sector stays where it is, the space of the others comes back, and the disk serves on")
+    @DisplayName("a segment that cannot be read stays where it is, the space of the others comes back, and the disk serves on")
     void passesOverASegmentThatCannotBeRead() throws DiskRefused {
         DiskStore store = open();
         put(store, 0, 900);
@@ -259,6 +259,34 @@ class SpaceComesBackTest {
         for (long number = 0; number < 900; number += 10) {
             assertReads(store, number);
         }
+    }
+
+    @Test
+    @DisplayName("D7, D20: a segment with a rotten shard is not read over and over, and goes once that is replaced")
+    void waitsForADamagedShard() throws DiskRefused, DiskIoException {
+        DiskStore store = open();
+        put(store, 0, 1);
+        put(store, 1, 300);
+        long first = store.segments().getFirst().segment();
+        Path file = new DiskLayout(ROOT).segment(first);
+        byte[] content = disk.content(file);
+        // behind the two headers of the segment, in the first shard
+        content[2 * 4096 + LENGTH / 2] ^= 1;
+        disk.plant(file, content);
+        delete(store, LongStream.range(2, 300));
+        pass(store, 70);
+        assertThat(store.segments()).extracting(SegmentFigures::segment).contains(first);
+
+        disk.failOn(FaultyDisk.Call.READ, file::equals, 0, DiskIoException.Kind.FAILED, false);
+        pass(store, 200);
+        assertThat(store.stats().state()).as("no read of it has failed").isEqualTo(DiskState.HEALTHY);
+        disk.noFault();
+
+        put(store, 0, 1);
+        pass(store, 10);
+        assertThat(store.segments()).extracting(SegmentFigures::segment).doesNotContain(first);
+        assertReads(store, 0);
+        assertReads(store, 1);
     }
 
     @Test
