@@ -19,8 +19,8 @@ final class OsdMemory implements AutoCloseable {
 
     /** What clients' reads may hold: 75 stripes of 1 MiB. */
     static final long CLIENT_READ_BYTES = 80L << 20;
-    /** The same with two more of four cells for reads whose disks are late, and what rebuilds and scrubs hold at most ({@link RebuildMemory}). */
-    private static final long READ_BYTES = CLIENT_READ_BYTES * 3 / 2 + (40L << 20);
+    /** The same with two more of four cells for reads whose disks are late, and what rebuilds and scrubs hold at most. */
+    private static final long READ_BYTES = CLIENT_READ_BYTES * 3 / 2 + RebuildMemory.STANDARD_BYTES;
 
     private final IndexMemory indexes = new IndexMemory(INDEX_BYTES);
     /** For drills; whoever tries standalone may try what a broken disk does. */

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class ReadBuffers {
     /** Beside the data a record has a head: header, CRCs, manifest. */
     private static final int HEAD_ROOM = 16 << 10;
-    private static final int MAX_DATA_BYTES = 1 << 20;
+    private static final int MAX_DATA_BYTES = 2 << 20;
 
     private final BufferRegion region;
     private final long bound;
@@ -20,7 +20,7 @@ public final class ReadBuffers {
         this.region = new BufferRegion(bound);
     }
 
-    /** What a read of so much data of a shard (at most 1 MiB) takes at most, in bytes. Whoever holds what it reads counts with it. */
+    /** What a read of so much data of a shard (at most 2 MiB) takes at most, in bytes. Whoever holds what it reads counts with it. */
     public static int held(int dataBytes) {
         int data = Math.clamp(dataBytes, HEAD_ROOM, MAX_DATA_BYTES);
         return HEAD_ROOM + (Integer.highestOneBit(data - 1) << 1);

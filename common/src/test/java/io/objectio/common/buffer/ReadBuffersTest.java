@@ -16,7 +16,7 @@ class ReadBuffersTest {
     @Test
     void countsInFrontAtLeastWhatAReadTakes() {
         ReadBuffers buffers = new ReadBuffers(4 * MIB);
-        for (int data : new int[]{1, 4096, 16 << 10, (16 << 10) + 1, 100_000, 256 << 10, 1_000_000, MIB}) {
+        for (int data : new int[]{1, 4096, 16 << 10, (16 << 10) + 1, 100_000, 256 << 10, 1_000_000, MIB, 2 * MIB}) {
             ByteBuffer taken = buffers.take(data + 1000).orElseThrow();
             assertThat(taken.capacity()).as("%s bytes", data).isGreaterThanOrEqualTo(data + 1000)
                     .isLessThanOrEqualTo(ReadBuffers.held(data));
@@ -25,7 +25,7 @@ class ReadBuffersTest {
             buffers.give(taken);
             assertThat(buffers.inUse()).isZero();
         }
-        assertThatThrownBy(() -> buffers.take(2 * MIB)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> buffers.take(3 * MIB)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

@@ -14,6 +14,8 @@ import java.util.concurrent.TimeoutException;
  * hold at the same time, so that two of them never wait for each other. Threads: any; {@link #lease} waits, the longest waiting first.
  */
 public final class RebuildMemory {
+    /** Of {@link #standard}. */
+    public static final int STANDARD_BYTES = 64 << 20;
     private static final int UNIT = 1 << 10;
 
     private final BufferRegion region;
@@ -30,11 +32,11 @@ public final class RebuildMemory {
     }
 
     /**
-     * 40 MiB: three large shards or four calls of small ones are read while others are synced. What is read counts too, though others hold it. Three more at a time than there are
+     * 64 MiB: five shards of 2 MiB or calls of small ones, or two of the longest shards, are read while others are synced. What is read counts too, though others hold it. Three more at a time than there are
      * processors: while some wait for their disks, others compute. With one more, two cores made 122 to 170 MiB a second of a lost disk, with three 191 to
      * 203, and clients waited no longer.
      */
-    public static RebuildMemory standard(int processors) { return new RebuildMemory(40 << 20, processors + 3); }
+    public static RebuildMemory standard(int processors) { return new RebuildMemory(STANDARD_BYTES, processors + 3); }
 
     /** Bytes that rebuilds have been given; zero when none runs. */
     public long inUse() {

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A page of a disk's inventory. What is lost is left out: it counts as missing. */
 final class InventoryPage {
-    /** 10,000 rows of 37 bytes are well below the 1 MiB of a frame. */
+    /** 10,000 rows of 37 bytes fit a frame many times. */
     static final int MAX_LIMIT = 10_000;
     /** Each may be a look at a file, and a disk that takes long counts as hung. */
     private static final int AT_ONCE = 2_000;

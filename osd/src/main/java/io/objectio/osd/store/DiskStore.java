@@ -24,7 +24,7 @@ public interface DiskStore extends AutoCloseable {
     int LARGE_SHARD_BYTES = 1 << 20;
 
     /** The most that one read returns, a frame's worth. */
-    int MAX_READ_BYTES = 1 << 20;
+    int MAX_READ_BYTES = 2 << 20;
 
     DiskIdentity identity();
 

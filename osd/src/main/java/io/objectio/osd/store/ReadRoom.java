@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ReadRoom {
     /** What a client finds before it in the device's queue; enough that the device works while bytes are checked. */
-    private static final int ROOM_BYTES = 4 * DiskStore.MAX_READ_BYTES;
+    private static final int ROOM_BYTES = 3 * DiskStore.MAX_READ_BYTES;
     /** A read that is slow or hangs counts for so long. */
     private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
 

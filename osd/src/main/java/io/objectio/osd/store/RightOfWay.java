@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * <pre>
  * a read for repair, where                   does
  * no client has read for two seconds         go at once
- * 4 MiB of such reads are under way          wait for one of them; one that is slow or hangs counts for a tenth of a second
+ * 6 MiB of such reads are under way          wait for one of them; one that is slow or hangs counts for a tenth of a second
  * a client reads, or processors are short    wait, for at most 10 ms a MiB
  * </pre>
  *

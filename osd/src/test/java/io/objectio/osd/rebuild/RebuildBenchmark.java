@@ -25,7 +25,7 @@ final class RebuildBenchmark {
         int count = Integer.parseInt(words[1]);
         int length = Integer.parseInt(words[2]);
         IndexMemory memory = new IndexMemory(64 << 20);
-        RebuildFixture cluster = new RebuildFixture(24 << 20, node -> Optional
+        RebuildFixture cluster = new RebuildFixture(RebuildMemory.STANDARD_BYTES, node -> Optional
                 .of(new RebuildFixture.Medium(new FileDiskIo(), path -> new RocksShardIndex(path, memory), folder.resolve("disk" + node))));
         List<Blob> blobs = new ArrayList<>();
         for (int i = 0; i < count; i++) {

@@ -190,7 +190,7 @@ final class RebuildFixture {
     final List<Node> nodes = new ArrayList<>();
     volatile Intercept intercept = _ -> Optional.empty();
 
-    RebuildFixture() throws DiskRefused { this(24 << 20); }
+    RebuildFixture() throws DiskRefused { this(RebuildMemory.STANDARD_BYTES); }
 
     RebuildFixture(int memoryBytes) throws DiskRefused { this(memoryBytes, _ -> Optional.empty()); }
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Sources that die, lie, are busy, or are not where a row says. */
 @Timeout(120)
 class RebuildSourcesTest {
-    private static final int LARGE = 5 << 20;
+    private static final int LARGE = 5 * BlobRebuild.PIECE_BYTES;
     private RebuildFixture cluster;
 
     @BeforeEach

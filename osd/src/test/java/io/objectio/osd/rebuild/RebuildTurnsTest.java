@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 /** Who waits for whom: for memory, for a turn to read, for a thread. */
 @Timeout(120)
 class RebuildTurnsTest {
-    private static final int LARGE = 5 << 20;
+    private static final int LARGE = 5 * BlobRebuild.PIECE_BYTES;
     private RebuildFixture cluster;
 
     @BeforeEach

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Shards are made, proven and placed, whatever is at the target. */
 @Timeout(120)
 class RebuildsTest {
-    private static final int LARGE = 5 << 20;
+    private static final int LARGE = 5 * BlobRebuild.PIECE_BYTES;
     private RebuildFixture cluster;
 
     @BeforeEach
@@ -45,7 +45,7 @@ class RebuildsTest {
     void stop() throws Exception { cluster.close(); }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 5, 4096, 300_000, 1 << 20, (1 << 20) + 1, 3 << 20, LARGE + 77})
+    @ValueSource(ints = {1, 5, 4096, 300_000, 1 << 20, (1 << 20) + 1, 3 << 20, 8 << 20, LARGE + 77})
     @DisplayName("S10: each lost shard from each set of four of the others, whatever the length; exactly k shards are read")
     void rebuildsEachShardFromEachFourOthers(int length) throws Exception {
         Blob blob = cluster.stored(1, length);
@@ -172,7 +172,7 @@ class RebuildsTest {
                 failed -> assertThat(failed.reason()).isEqualTo(Reason.TOO_FEW_SOURCES));
         assertThat(cluster.nodes.get(2).io.list(Path.of("/disk/quarantine"))).isEmpty();
         // its last granule is still good, and may be the last source of the blob
-        ShardRead read = RebuildFixture.get(cluster.nodes.get(2).store.read(blob.shard(2), 1 << 20, 4096));
+        ShardRead read = RebuildFixture.get(cluster.nodes.get(2).store.read(blob.shard(2), BlobRebuild.PIECE_BYTES, 4096));
         assertThat(read).isInstanceOf(ShardRead.Intact.class);
         ((ShardRead.Intact) read).bytes().release();
     }

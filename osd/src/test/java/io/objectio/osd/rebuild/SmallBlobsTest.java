@@ -225,7 +225,7 @@ class SmallBlobsTest {
     void readsAsManyAsHaveRoomAndSaysWhichNot() throws Exception {
         List<Blob> blobs = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            blobs.add(cluster.stored(i, 256 << 10));
+            blobs.add(cluster.stored(i, 512 << 10));
         }
         List<ShardId> asked = new ArrayList<>(blobs.stream().map(blob -> blob.shard(3)).toList());
         asked.add(1, cluster.blob(77, 10).shard(3));

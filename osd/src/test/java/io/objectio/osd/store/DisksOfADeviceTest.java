@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** Two folders of one file system have one {@link RightOfWay}. */
 class DisksOfADeviceTest extends FaultyStoreFixture {
-    private static final int MIB = 1 << 20;
-    private static final int FILL_THE_ROOM = 4;
+    private static final int PIECE = DiskStore.MAX_READ_BYTES;
+    private static final int FILL_THE_ROOM = 3;
 
     private final Path other = Path.of(root + "b");
 
@@ -30,13 +30,13 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
         DiskStoreOpener opener = new DiskStoreOpener(disk, indexes, Clock.system(), nanos::get, RandomSource.seeded(3), memory, ledger);
         try (DiskStore busy = filled(opener, root); DiskStore beside = filled(opener, other)) {
             disk.hangOnlyReads();
-            List<CompletableFuture<ShardRead>> held = Stream.generate(() -> busy.readInBackground(Shards.id(2), 0, MIB))
+            List<CompletableFuture<ShardRead>> held = Stream.generate(() -> busy.readInBackground(Shards.id(2), 0, PIECE))
                     .limit(FILL_THE_ROOM).toList();
             await().until(() -> IntStream.range(0, FILL_THE_ROOM).allMatch(i -> disk.hangs(threads(root) + i)));
             Runnable endHeld = disk.hangNoMore();
 
             CompletableFuture<ShardRead> small = beside.readInBackground(Shards.id(1), 0, 3000);
-            CompletableFuture<ShardRead> large = beside.readInBackground(Shards.id(2), 0, MIB);
+            CompletableFuture<ShardRead> large = beside.readInBackground(Shards.id(2), 0, PIECE);
             CompletableFuture<ShardsRead> many = beside.readSmall(List.of(Shards.id(1)));
             try {
                 await().until(() -> waitingForRoom() == 3);
@@ -58,8 +58,9 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
     /** With a small shard and a large one, which a client has read. */
     private static DiskStore filled(DiskStoreOpener opener, Path folder) throws Exception {
         DiskStore store = opener.open(folder, CLUSTER, CONFIG, (_, _, _) -> {});
-        assertThat(List.of(get(put(store, 1)), get(putLarge(store, 2)))).hasOnlyElementsOfType(WriteResult.Stored.class);
-        release(store.read(Shards.id(2), 0, MIB));
+        WriteOpening large = store.openShardWrite("connection", Shards.head(Shards.id(2), PIECE));
+        assertThat(List.of(get(put(store, 1)), get(putLarge(large, 2, PIECE)))).hasOnlyElementsOfType(WriteResult.Stored.class);
+        release(store.read(Shards.id(2), 0, PIECE));
         return store;
     }
 

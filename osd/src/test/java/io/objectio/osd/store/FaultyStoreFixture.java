@@ -38,7 +38,7 @@ abstract class FaultyStoreFixture {
     final Path root = Path.of("/disk" + DISKS.incrementAndGet());
     final FaultyDisk disk = new FaultyDisk();
     final MemoryIndexes indexes = new MemoryIndexes();
-    final ReadMemory memory = new ReadMemory(8L << 20);
+    final ReadMemory memory = new ReadMemory(12L << 20);
     final SpaceLedger ledger = new SpaceLedger();
     final AtomicLong nanos = new AtomicLong();
     private final AtomicLong mounts = new AtomicLong();
@@ -67,16 +67,18 @@ abstract class FaultyStoreFixture {
         return putLarge(store.openShardWrite("connection", Shards.head(Shards.id(number), LARGE)), number);
     }
 
-    static CompletableFuture<WriteResult> putLarge(WriteOpening opening, long number) {
+    static CompletableFuture<WriteResult> putLarge(WriteOpening opening, long number) { return putLarge(opening, number, LARGE); }
+
+    static CompletableFuture<WriteResult> putLarge(WriteOpening opening, long number, int length) {
         ShardId shard = Shards.id(number);
-        ByteBuffer bytes = Shards.bytes(number, LARGE);
+        ByteBuffer bytes = Shards.bytes(number, length);
         ShardWrite write = ((WriteOpening.Opened) opening).write();
-        for (int at = 0; at < LARGE; at += CELL) {
-            ByteBuffer part = bytes.slice(at, Math.min(CELL, LARGE - at));
+        for (int at = 0; at < length; at += CELL) {
+            ByteBuffer part = bytes.slice(at, Math.min(CELL, length - at));
             CompletableFuture<WriteResult> taken = write.append(Shards.crcs(shard, at, part), Shards.payload(part));
             assertThat(taken).isNotNull();
         }
-        return write.finish(Crc.of(bytes), Shards.head(shard, LARGE).manifest());
+        return write.finish(Crc.of(bytes), Shards.head(shard, length).manifest());
     }
 
     static ShardVerification verify(DiskStore store, long number) throws Exception { return get(store.verify(Shards.id(number))); }

@@ -126,23 +126,23 @@ class RightOfWayTest {
     }
 
     @Test
-    void besideClientsFourMiBAreUnderWayAtMost() {
+    void besideClientsSixMiBAreUnderWayAtMost() {
         clientHasRead();
-        beginReads(10, MIB / 2);
-        assertThat(begun).hasValue(8);
+        beginReads(14, MIB / 2);
+        assertThat(begun).hasValue(12);
 
         held.getFirst().complete(null);
-        await().until(() -> begun.get() == 9);
+        await().until(() -> begun.get() == 13);
     }
 
     @Test
     void readsThatHangDoNotStopTheOtherDisksOfTheDevice() {
         clientHasRead();
-        beginReads(5, MIB);
-        assertThat(begun).hasValue(4);
+        beginReads(7, MIB);
+        assertThat(begun).hasValue(6);
 
         now.addAndGet(100 * MILLI);
-        await().until(() -> begun.get() == 5);
+        await().until(() -> begun.get() == 7);
     }
 
     @Test
@@ -152,9 +152,9 @@ class RightOfWayTest {
             now.addAndGet(100 * MILLI);
             return way.forRepair(MIB, now::get);
         });
-        beginReads(5, MIB);
+        beginReads(7, MIB);
 
-        assertThat(begun).hasValue(4);
+        assertThat(begun).hasValue(6);
     }
 
     @Test
@@ -163,8 +163,8 @@ class RightOfWayTest {
         assertThatThrownBy(() -> way.forRepair(MIB, () -> {
             throw new IllegalStateException("broken");
         })).hasMessage("broken");
-        beginReads(4, MIB);
+        beginReads(6, MIB);
 
-        assertThat(begun).hasValue(4);
+        assertThat(begun).hasValue(6);
     }
 }

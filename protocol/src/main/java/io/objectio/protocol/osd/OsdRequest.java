@@ -68,7 +68,7 @@ public sealed interface OsdRequest extends Message {
     /** A page of the inventory in order of shard id, behind after. */
     record ListShards(DiskId disk, Optional<ShardId> after, int limit) implements OsdRequest {}
 
-    int MAX_READ_BYTES = 1 << 20;
+    int MAX_READ_BYTES = 2 << 20;
 
     /**
      * What an operator wants done with a disk or a path; only meta asks it, which has checked what it means for the data. Repeating it does no

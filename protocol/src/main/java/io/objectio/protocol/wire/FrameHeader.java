@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * 26  4 fields length f, at most 8 MiB
  * 30  4 crc32c of bytes 26..29 and the fields
  * 34  f fields
- * 34+f  payload, at most 1 MiB, covered by the CRCs that its message carries
+ * 34+f  payload, at most 2 MiB, covered by the CRCs that its message carries
  * </pre>
  *
  * <p>The bytes 26..33 belong to the body by meaning and are read with the head because every frame has them. A reader that finds magic,
@@ -33,8 +33,8 @@ public record FrameHeader(int type, boolean response, long requestId, int deadli
     /** A frame's fields: what 10,000 accounts or a page of 1,000 uploads with 4 KiB of headers each can need. */
     public static final int MAX_FIELDS_BYTES = 8 << 20;
 
-    /** A frame's payload: a cell is 256 KiB, a read at most 1 MiB. */
-    public static final int MAX_PAYLOAD_BYTES = 1 << 20;
+    /** A frame's payload: a cell is 256 KiB, a read at most 2 MiB. */
+    public static final int MAX_PAYLOAD_BYTES = 2 << 20;
 
     private static final short MAGIC = 0x4f46;
     private static final int VERSION = 1;

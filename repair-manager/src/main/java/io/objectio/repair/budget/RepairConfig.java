@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param tasks                 groups worked on at a time: enough that one can wait for meta while others rebuild
  * @param calls                 rebuilds in flight in all; each holds a batch in the memory of its OSD
  * @param callsPerDisk          of them for one target disk: some read while others decode or sync; an OSD has five threads for them
- * @param batchBlobs            blobs of one call: one sync for many small shards; of objects of 64 KiB, three answers of each source
+ * @param batchBlobs            blobs of one call: one sync for many small shards; of objects of 64 KiB, two answers of each source
  * @param batchBytes            of shards to write in one call: what a slow disk writes in about a tenth of a second
  * @param bytesPerSecond        of shards written in all; 0: no limit but the disks'
  * @param bytesPerSecondPerDisk of shards written to one disk; 0: no limit. What can lose no more shards goes without this limit

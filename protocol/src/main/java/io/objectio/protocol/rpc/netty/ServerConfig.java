@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param handshakeTimeout       a connection that has not proven itself by then is closed
  */
 public record ServerConfig(int maxConcurrent, int maxConnections, long maxQueuedResponseBytes, Duration handshakeTimeout) {
-    /** 1,024 cells of 256 KiB in the worst case; 8 reads of 1 MiB queued for a slow reader. */
+    /** 1,024 cells of 256 KiB in the worst case; 4 reads of 2 MiB queued for a slow reader. */
     public static final ServerConfig DEFAULT = new ServerConfig(1024, 4096, 8 << 20, Duration.ofSeconds(10));
 
     public ServerConfig {

@@ -17,6 +17,7 @@ import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcException;
+import io.objectio.protocol.wire.FrameHeader;
 import io.objectio.protocol.rpc.RpcHandler;
 import io.objectio.protocol.rpc.RpcPeer;
 import io.objectio.protocol.rpc.handshake.Identity;
@@ -68,7 +69,7 @@ class NettyRpcTest {
         try (ExecutorService executor = Executors.newFixedThreadPool(2)) {
             NettyRpcServer server = cluster.serve(echo(executor));
             Rpc rpc = cluster.client();
-            for (int length : new int[]{0, 1, 4095, 4096, 16383, 16384, 65536, 262144, 524288, 1 << 20}) {
+            for (int length : new int[]{0, 1, 4095, 4096, 16383, 16384, 65536, 262144, 524288, 1 << 20, FrameHeader.MAX_PAYLOAD_BYTES}) {
                 Message answer = get(rpc.call(LoopbackCluster.address(server), LoopbackCluster.write(cluster.payload(length, 3)), LONG));
                 try (var expected = cluster.payload(length, 3)) {
                     assertThat(answer.payload().bytes()).isEqualTo(expected.bytes());
