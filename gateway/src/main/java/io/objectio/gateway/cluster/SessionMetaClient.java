@@ -73,6 +73,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     private final Ticker ticker;
     private final ConcurrentHashMap<SessionId, GatewaySession> sessions = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable GatewaySession> current = new AtomicReference<>();
+    private final Semaphore opening = new Semaphore(1);
     private final Semaphore sessionEnded = new Semaphore(0);
     private final AtomicReference<@Nullable Accounts> accounts = new AtomicReference<>();
     private final AtomicBoolean accountsUsed = new AtomicBoolean();
@@ -269,7 +270,20 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     /** The present session, or a new one if there is none. */
     private GatewaySession session(long end) throws MetaUnavailableException, InterruptedException {
         GatewaySession session = current.get();
-        return session != null ? session : open(Duration.ofNanos(Math.max(1, end - ticker.nanos())));
+        return session != null ? session : successor(null, end);
+    }
+
+    /** One thread opens it, and all who ask meanwhile get the same. */
+    private GatewaySession successor(@Nullable GatewaySession old, long end) throws MetaUnavailableException, InterruptedException {
+        if (!opening.tryAcquire(end - ticker.nanos(), TimeUnit.NANOSECONDS)) {
+            throw new MetaUnavailableException("this gateway has no session, and meta has not answered its request for one");
+        }
+        try {
+            GatewaySession session = current.get();
+            return session != null && session != old ? session : open(Duration.ofNanos(Math.max(1, end - ticker.nanos())));
+        } finally {
+            opening.release();
+        }
     }
 
     private GatewaySession open(Duration deadline) throws MetaUnavailableException, InterruptedException {
@@ -302,7 +316,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     private void keepSessions() throws MetaUnavailableException, InterruptedException {
         GatewaySession now = current.get();
         if (now == null || ticker.nanos() - now.openedNanos > NEW_SESSION_AFTER.toNanos()) {
-            now = open(CALL);
+            now = successor(now, ticker.nanos() + CALL.toNanos());
         }
         ready.countDown();
         for (GatewaySession session : sessions.values()) {

@@ -38,8 +38,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -52,6 +54,8 @@ class SessionMetaClientTest {
 
     private final AtomicLong sessions = new AtomicLong();
     private volatile int generation = 1;
+    /** Sessions are opened once it is done. */
+    private volatile CompletableFuture<Void> opening = CompletableFuture.completedFuture(null);
     private final ConcurrentLinkedDeque<MetaRequest.Submit> seen = new ConcurrentLinkedDeque<>();
     /** Answers to mutations in a session, one after another; then Done. */
     private final ConcurrentLinkedDeque<CompletionStage<Message>> script = new ConcurrentLinkedDeque<>();
@@ -68,8 +72,8 @@ class SessionMetaClientTest {
         @Override
         public CompletionStage<Message> handle(Message request, RpcPeer peer) {
             return switch ((MetaRequest) request) {
-                case MetaRequest.Submit submit when submit.mutation() instanceof Mutation.OpenSession -> submitted(
-                        new MutationAnswer.SessionOpened(SessionId.of(generation, sessions.incrementAndGet())));
+                case MetaRequest.Submit submit when submit.mutation() instanceof Mutation.OpenSession -> opening.thenCompose(
+                        _ -> submitted(new MutationAnswer.SessionOpened(SessionId.of(generation, sessions.incrementAndGet()))));
                 case MetaRequest.Submit submit -> {
                     seen.add(submit);
                     CompletionStage<Message> next = script.poll();
@@ -171,6 +175,25 @@ class SessionMetaClientTest {
         assertThat(client.submit(BUCKET, DEADLINE)).isEqualTo(new MutationAnswer.Done());
         assertThat(seen.getLast().session()).isEqualTo(SessionId.of(1, 2));
         assertThat(seen.getLast().number()).isEqualTo(1);
+    }
+
+    @Test
+    void allWhoWaitForASessionGetTheSameOne() throws Exception {
+        opening = new CompletableFuture<>();
+        script.add(sessionEnded());
+        assertThatThrownBy(() -> client.submit(commit(client.nextBlob()), DEADLINE)).isInstanceOf(MetaUnavailableException.class);
+        seen.clear();
+        List<FutureTask<MutationAnswer>> commands = Stream.generate(() -> new FutureTask<>(() -> client.submit(BUCKET, DEADLINE))).limit(8)
+                .toList();
+        List<Thread> writers = commands.stream().map(Thread.ofPlatform()::start).toList();
+        await().until(() -> writers.stream().allMatch(writer -> writer.getState() == Thread.State.TIMED_WAITING));
+
+        opening.complete(null);
+
+        for (FutureTask<MutationAnswer> command : commands) {
+            assertThat(command.get()).isEqualTo(new MutationAnswer.Done());
+        }
+        assertThat(seen).extracting(MetaRequest.Submit::session).containsOnly(client.nextBlob().session());
     }
 
     @Test
