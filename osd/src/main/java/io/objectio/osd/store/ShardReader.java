@@ -206,10 +206,24 @@ final class ShardReader {
 
     private Optional<ShardRead> readSmall(ShardId shard, IndexEntry entry, int offset, int wanted, boolean background)
             throws DiskIoException {
+        if (background && offset > 0) {
+            return readApart(shard, entry, offset, wanted);
+        }
         int dataAt = SegmentReader.headLength(entry) + offset;
         return read(shard, entry, memory.take(dataAt + wanted),
                 buffer -> inTurn(background, wanted, () -> segments.read(shard, entry, buffer.limit(dataAt + wanted))),
                 (head, buffer) -> Optional.of(counted(entry, checked(shard, entry, head.granuleCrcs(), offset, buffer, dataAt, wanted))));
+    }
+
+    /** A repair begins within a small shard only to get around damage: what lies between head and offset may be a bad sector. */
+    private Optional<ShardRead> readApart(ShardId shard, IndexEntry entry, int offset, int wanted) throws DiskIoException {
+        int headLength = SegmentReader.headLength(entry);
+        return read(shard, entry, memory.take(Math.max(wanted, headLength)), buffer -> head(shard, entry, buffer),
+                (head, buffer) -> way
+                        .forRepair(wanted, () -> segments.readRaw(entry, headLength + offset, buffer.buffer().clear().limit(wanted)))
+                        .map(count -> count < wanted
+                                ? corruptRead(shard, entry, "its segment ends at " + (offset + count) + " of " + entry.dataLength())
+                                : counted(entry, checked(shard, entry, head.granuleCrcs(), offset, buffer, 0, wanted))));
     }
 
     private Optional<ShardRead> readLarge(ShardId shard, IndexEntry entry, long offset, int wanted, boolean background)

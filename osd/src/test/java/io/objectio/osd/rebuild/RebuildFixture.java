@@ -312,6 +312,22 @@ final class RebuildFixture {
 
     /** In this granule. */
     void damage(int node, Blob blob, int index, int granule) throws Exception {
+        Spot spot = find(node, blob, index, granule);
+        FaultyDisk disk = nodes.get(node).io;
+        byte[] content = disk.content(spot.file());
+        content[spot.offset() + 3] ^= 1;
+        disk.plant(spot.file(), content);
+    }
+
+    /** The sector in which this granule begins cannot be read any more. */
+    void spoil(int node, Blob blob, int index, int granule) throws Exception {
+        Spot spot = find(node, blob, index, granule);
+        nodes.get(node).io.spoil(spot.file(), spot.offset());
+    }
+
+    private record Spot(Path file, int offset) {}
+
+    private Spot find(int node, Blob blob, int index, int granule) throws Exception {
         Node disk = nodes.get(node);
         ByteBuffer wanted = blob.shards().get(index).duplicate().position(granule * Crc.GRANULE_BYTES);
         byte[] start = new byte[Math.min(64, wanted.remaining())];
@@ -319,12 +335,9 @@ final class RebuildFixture {
         for (Path folder : List.of(Path.of("/disk/log"), Path.of(String.format("/disk/large/%02x", blob.id().counter() & 0xff)))) {
             // The next segment is made meanwhile, and renamed.
             for (String name : disk.io.list(folder).stream().filter(one -> !one.endsWith(".tmp")).toList()) {
-                byte[] content = disk.io.content(folder.resolve(name));
-                int at = indexOf(content, start);
+                int at = indexOf(disk.io.content(folder.resolve(name)), start);
                 if (at >= 0) {
-                    content[at + 3] ^= 1;
-                    disk.io.plant(folder.resolve(name), content);
-                    return;
+                    return new Spot(folder.resolve(name), at);
                 }
             }
         }

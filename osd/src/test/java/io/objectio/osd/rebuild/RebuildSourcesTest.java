@@ -10,7 +10,6 @@ import io.objectio.common.buffer.CountedPayload;
 import io.objectio.common.buffer.Payload;
 import io.objectio.common.checksum.Crc;
 import io.objectio.common.checksum.CrcList;
-import io.objectio.osd.disk.FaultyDisk;
 import io.objectio.osd.rebuild.RebuildFixture.Blob;
 import io.objectio.osd.store.ShardVerification;
 import io.objectio.protocol.osd.OsdRequest;
@@ -23,7 +22,6 @@ import io.objectio.protocol.osd.RebuildResult.SourceFault;
 import io.objectio.protocol.osd.RebuildResult.TargetResult;
 import io.objectio.protocol.rpc.RpcException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -140,15 +138,13 @@ class RebuildSourcesTest {
         cluster.assertHolds(6, blob, 5);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(ints = {1_000_000, LARGE})
     @DisplayName("D20: a lost shard is made of five of which two have a bad sector, in different granules")
-    void readsAroundBadSectors() throws Exception {
-        Blob blob = cluster.stored(1, LARGE, 5);
-        Path folder = Path.of("/disk/large/01");
-        for (int node = 0; node < 2; node++) {
-            FaultyDisk disk = cluster.nodes.get(node).io;
-            disk.spoil(folder.resolve(disk.list(folder).getFirst()), 100_000L * (node + 1));
-        }
+    void readsAroundBadSectors(int length) throws Exception {
+        Blob blob = cluster.stored(1, length, 5);
+        cluster.spoil(0, blob, 0, 1);
+        cluster.spoil(1, blob, 1, 3);
 
         RebuildResult result = cluster.one(6, cluster.wanted(blob, without(5), cluster.at(5, 6)));
 
