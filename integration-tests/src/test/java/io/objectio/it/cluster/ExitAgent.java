@@ -1,7 +1,12 @@
 package io.objectio.it.cluster;
 
 import com.sun.tools.attach.VirtualMachine;
+import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.Attributes;
@@ -29,7 +34,7 @@ public final class ExitAgent {
         OTHER_THREAD_DIES
     }
 
-    /** Has the process do it; returns when it has begun. */
+    /** Has the process do it; returns when it is about to begin. */
     public static void have(long pid, Deed deed, Path scratch) throws Exception {
         Path jar = scratch.resolve("agent-" + deed + ".jar");
         Manifest manifest = new Manifest();
@@ -44,17 +49,33 @@ public final class ExitAgent {
                 }
             }
         }
-        VirtualMachine machine = VirtualMachine.attach(Long.toString(pid));
-        try {
-            machine.loadAgent(jar.toString(), deed.name());
-        } finally {
-            machine.detach();
+        try (ServerSocket signal = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            VirtualMachine machine = VirtualMachine.attach(Long.toString(pid));
+            try {
+                machine.loadAgent(jar.toString(), deed.name() + " " + signal.getLocalPort());
+            } finally {
+                machine.detach();
+            }
+            signal.accept().close();
         }
     }
 
-    /** Called in the store's process. */
-    public static void agentmain(String deed) {
-        switch (Deed.valueOf(deed)) {
+    /** Called in the store's process. The deed waits until the test hangs up: a process that ends at once may not have answered the attach. */
+    public static void agentmain(String argument) throws IOException {
+        String[] words = argument.split(" ", 2);
+        Socket signal = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(words[1]));
+        Thread.ofPlatform().name("agent").start(() -> {
+            try (signal) {
+                signal.getInputStream().readAllBytes();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            begin(Deed.valueOf(words[0]));
+        });
+    }
+
+    private static void begin(Deed deed) {
+        switch (deed) {
             case EXIT -> Thread.ofPlatform().name("library").start(() -> System.exit(0));
             case EXIT_VIRTUAL -> Thread.ofVirtual().name("library").start(() -> System.exit(0));
             case RATIS_TERMINATE -> Thread.ofPlatform().name("library").start(ExitAgent::terminate);
