@@ -77,7 +77,9 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     private final Semaphore sessionEnded = new Semaphore(0);
     private final AtomicReference<@Nullable Accounts> accounts = new AtomicReference<>();
     private final AtomicBoolean accountsUsed = new AtomicBoolean();
-    private final CountDownLatch ready = new CountDownLatch(3);
+    private final CountDownLatch hasSession = new CountDownLatch(1);
+    private final CountDownLatch hasMap = new CountDownLatch(1);
+    private final CountDownLatch hasAccounts = new CountDownLatch(1);
     private final ExecutorService threads = Executors
             .newThreadPerTaskExecutor(Thread.ofPlatform().name("meta-client-", 0).daemon().factory());
     private volatile ClusterMap map = new ClusterMap(new ClusterId(0, 0), new Epoch(0), List.of(), List.of(), List.of());
@@ -97,7 +99,13 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
 
     /** Waits until there is a session, a map and the accounts; false if not in time. */
     public boolean awaitReady(Duration atMost) throws InterruptedException {
-        return ready.await(atMost.toMillis(), TimeUnit.MILLISECONDS);
+        long end = ticker.nanos() + atMost.toNanos();
+        for (CountDownLatch needed : List.of(hasSession, hasMap, hasAccounts)) {
+            if (!needed.await(end - ticker.nanos(), TimeUnit.NANOSECONDS)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override
@@ -209,6 +217,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
         if (found.epoch().compareTo(map.epoch()) > 0) {
             map = found;
         }
+        hasMap.countDown();
         return map;
     }
 
@@ -318,7 +327,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
         if (now == null || ticker.nanos() - now.openedNanos > NEW_SESSION_AFTER.toNanos()) {
             now = successor(now, ticker.nanos() + CALL.toNanos());
         }
-        ready.countDown();
+        hasSession.countDown();
         for (GatewaySession session : sessions.values()) {
             boolean old = session != current.get();
             if (session.ended) {
@@ -342,7 +351,6 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
         Epoch known = map.epoch();
         if (known.value() == 0) {
             fetchMap(Optional.empty(), 0, CALL);
-            ready.countDown();
         } else {
             ClusterMap found = fetchMap(Optional.of(known), MAP_WAIT_MILLIS, CALL.plusMillis(MAP_WAIT_MILLIS));
             if (found.epoch().equals(known)) {
@@ -367,7 +375,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
         accounts.set(new Accounts(version, list.stream().collect(Collectors.toMap(Account::accessKey, Function.identity(), (a, _) -> a)),
                 list.stream().collect(Collectors.toMap(Account::id, Function.identity(), (a, _) -> a)), reply.askedNanos()));
         if (known == null) {
-            ready.countDown();
+            hasAccounts.countDown();
         } else if (known.version() == version) {
             channel.pause(UNCHANGED_PAUSE_MILLIS);
         }

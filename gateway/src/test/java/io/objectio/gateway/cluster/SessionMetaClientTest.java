@@ -197,6 +197,27 @@ class SessionMetaClientTest {
     }
 
     @Test
+    void isNotReadyWithoutAccountsHoweverManySessionsItHasHad() throws Exception {
+        CompletableFuture<Message> accounts = new CompletableFuture<>();
+        FakeMeta meta = new FakeMeta();
+        network.serve("slow", (request, peer) -> request instanceof MetaRequest.GetAccounts ? accounts : meta.handle(request, peer),
+                Runnable::run, 100);
+        try (SessionMetaClient starting = new SessionMetaClient(rpc, List.of("local:slow"), new NodeId("gw2"), Ticker.system())) {
+            starting.start();
+            for (int i = 0; i < 4; i++) {
+                BlobId blob = await().ignoreException(MetaUnavailableException.class).until(starting::nextBlob, _ -> true);
+                script.add(sessionEnded());
+                assertThatThrownBy(() -> starting.submit(commit(blob), DEADLINE)).isInstanceOf(MetaUnavailableException.class);
+            }
+            assertThat(starting.awaitReady(Duration.ZERO)).isFalse();
+
+            accounts.complete(new MetaResponse.AccountsAre(1, List.of(ACCOUNT)));
+
+            assertThat(starting.awaitReady(DEADLINE)).isTrue();
+        }
+    }
+
+    @Test
     @DisplayName("S50: members that were given up when the metadata was recovered do not know a session: no other one is opened with them")
     void nothingIsWrittenThroughAnOlderGeneration() {
         generation = 0;
