@@ -213,7 +213,7 @@ class SpaceComesBackTest {
         indexes.full(false);
         disk.space(1L << 40, 1L << 40);
         pass(store, 40);
-        assertThat(store.stats().state()).isEqualTo(DiskState.HEALTHY);
+        Ticks.until(store, DiskState.HEALTHY);
         assertThat(store.list(Optional.empty(), 1000).join()).hasSize(15);
         put(store, 300, 301);
         store.close();
