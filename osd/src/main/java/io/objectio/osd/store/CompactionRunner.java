@@ -122,7 +122,7 @@ final class CompactionRunner {
     }
 
     private void forgetMended() throws IndexException {
-        for (Map.Entry<Long, ShardId> one : damaged.entrySet()) {
+        for (Map.Entry<Long, ShardId> one : Map.copyOf(damaged).entrySet()) {
             long segment = one.getKey();
             if (shardLog.table().find(one.getValue()).filter(entry -> entry.segment() == segment).isEmpty()) {
                 damaged.remove(segment);
