@@ -103,6 +103,9 @@ final class LogStateMachine<R> extends BaseStateMachine {
     /** From here on the end of Ratis' server is wanted. */
     void closing() { closing = true; }
 
+    /** Was the member closed, or taken out of the group? */
+    boolean endWanted() { return closing || takenOut; }
+
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
@@ -337,7 +340,7 @@ final class LogStateMachine<R> extends BaseStateMachine {
 
     /** The division is not running any more. */
     void stopped(String lifeCycle) {
-        if (!closing && !takenOut) {
+        if (!endWanted()) {
             faults.fault("the Raft division ended in state " + lifeCycle, new IllegalStateException("not asked for"));
         }
     }

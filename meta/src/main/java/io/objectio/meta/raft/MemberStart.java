@@ -213,6 +213,7 @@ final class MemberStart<R> {
         try {
             return RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(self.peerName()))
                     .setGroup(RaftGroup.valueOf(groupId, peers)).setOption(RaftStorage.StartupOption.RECOVER).setStateMachine(machine)
+                    .setThreadGroup(RatisExits.threads(self.peerName(), machine::endWanted))
                     .setParameters(RaftSettings.parameters(config.tls(), partition))
                     .setProperties(
                             RaftSettings.properties(folder.raft(), config.bindHost(), config.port(), config.timeouts(), peers.size() == 1))

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.Daemon;
 import org.apache.ratis.util.ExitUtils;
@@ -48,6 +49,23 @@ final class RatisExits {
     }
 
     static void unregister(FaultHandler faults) { MEMBERS.remove(faults); }
+
+    /**
+     * For the threads of one server. Its close does not wait for all of them, and one that is left finds the log closed: from the moment on at which the end is
+     * wanted, their exceptions are nobody's fault.
+     */
+    static ThreadGroup threads(String peer, BooleanSupplier endWanted) {
+        return new ThreadGroup(peer) {
+            @Override
+            public void uncaughtException(Thread thread, Throwable failure) {
+                if (endWanted.getAsBoolean()) {
+                    log.warn("a thread of Ratis outlived the close of its server thread={}", thread.getName(), failure);
+                } else {
+                    super.uncaughtException(thread, failure);
+                }
+            }
+        };
+    }
 
     /** Starts it. That it cannot, say for a port in use, is the caller's matter alone and no fault of the members that run. */
     static void start(RaftServer server) throws IOException {

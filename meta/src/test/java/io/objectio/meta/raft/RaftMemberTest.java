@@ -8,9 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.ratis.util.Daemon;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +38,38 @@ class RaftMemberTest {
             assertThat(member.putNow("one more")).isEqualTo(1001);
             assertThat(member.faults()).isEmpty();
         }
+    }
+
+    @Test
+    @DisplayName("A thread of Ratis that fails is a fault, but not one that its member's close has left behind")
+    void aThreadThatOutlivesTheCloseIsNoFault() throws Exception {
+        // A name of its own: a fault goes to all members of that name in the process.
+        ThreadGroup threads;
+        try (Members.Member member = startAs("outlived")) {
+            member.awaitReady();
+            threads = Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread -> thread.getName().matches("outlived@.*LeaderStateImpl")).findFirst().orElseThrow().getThreadGroup();
+            failIn(threads, "outlived@1-early");
+            assertThat(member.faults()).singleElement().asString().contains("outlived@1-early");
+        }
+        try (Members.Member successor = startAs("outlived")) {
+            failIn(threads, "outlived@1-late");
+            assertThat(successor.faults()).isEmpty();
+        }
+    }
+
+    private Members.Member startAs(String name) throws Exception {
+        RaftMemberConfig.Peer self = Members.peer(name);
+        return Members.start(
+                Members.config(directory, self, new RaftMemberConfig.Begin.AsGroup(List.of(self), Optional.empty()), RaftTimeouts.DEFAULT));
+    }
+
+    private static void failIn(ThreadGroup threads, String name) throws InterruptedException {
+        Thread thread = Daemon.newBuilder().setName(name).setThreadGroup(threads).setRunnable(() -> {
+            throw new IllegalStateException("the log is closed");
+        }).build();
+        thread.start();
+        thread.join();
     }
 
     @Test
