@@ -3,6 +3,8 @@ package io.objectio.common.checksum;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.ShardId;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /** CRC-32C (Castagnoli), by the JDK's intrinsic. Buffers are read from position to limit and not moved. */
@@ -63,6 +65,12 @@ public final class Crc {
             crcs[i] = granule(blob, shardIndex, first + i, bytes.slice(bytes.position() + from, length));
         }
         return crcs;
+    }
+
+    /** Where in the shard the first granule of these bytes begins that has not its CRC among claimed, or has none; empty if all have. */
+    public static OptionalLong firstWrong(ShardId shard, long offset, ByteBuffer bytes, CrcList claimed) {
+        int granule = Arrays.mismatch(granules(shard, offset, bytes), claimed.toArray());
+        return granule < 0 ? OptionalLong.empty() : OptionalLong.of(offset + (long) granule * GRANULE_BYTES);
     }
 
     /** How many granules length bytes have. */

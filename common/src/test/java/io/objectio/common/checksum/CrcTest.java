@@ -52,6 +52,17 @@ class CrcTest {
     }
 
     @Test
+    void firstWrongGranuleIsFoundAlsoWhereCrcsAreTooFewOrTooMany() {
+        long offset = 4L * Crc.GRANULE_BYTES;
+        ByteBuffer bytes = ByteBuffer.allocate(Crc.GRANULE_BYTES + 10);
+        int[] crcs = Crc.granules(SHARD, offset, bytes);
+        assertThat(Crc.firstWrong(SHARD, offset, bytes, CrcList.of(crcs))).isEmpty();
+        assertThat(Crc.firstWrong(SHARD, offset, bytes, CrcList.of(crcs[0], ~crcs[1]))).hasValue(offset + Crc.GRANULE_BYTES);
+        assertThat(Crc.firstWrong(SHARD, offset, bytes, CrcList.of(crcs[0]))).hasValue(offset + Crc.GRANULE_BYTES);
+        assertThat(Crc.firstWrong(SHARD, offset, bytes, CrcList.of(crcs[0], crcs[1], 0))).isPresent();
+    }
+
+    @Test
     void pieceThatBeginsInsideAGranuleIsRefused() {
         assertThatThrownBy(() -> Crc.granules(SHARD, 5, ByteBuffer.allocate(1))).hasMessageContaining("border");
     }

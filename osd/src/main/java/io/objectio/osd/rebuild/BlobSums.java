@@ -23,6 +23,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
@@ -144,12 +145,12 @@ final class BlobSums {
             throws InterruptedException, NotReadable {
         switch (calls.end(asked, () -> ask(pg, blob, place, offset, length))) {
             case Calls.Answer.Said(OsdResponse.CellData(CrcList crcs, Payload data, var _)) -> {
-                if (data.length() == length
-                        && crcs.equals(CrcList.of(Crc.granules(new ShardId(pg, blob, place.index()), offset, data.bytes())))) {
+                OptionalLong wrong = Crc.firstWrong(new ShardId(pg, blob, place.index()), offset, data.bytes(), crcs);
+                if (data.length() == length && wrong.isEmpty()) {
                     return data;
                 }
                 data.release();
-                throw new NotReadable(place, "its bytes at " + offset + " do not have their CRCs");
+                throw new NotReadable(place, "its bytes at " + wrong.orElse(offset) + " do not have their CRCs");
             }
             case Calls.Answer.Said(OsdResponse.Refused(var reason, String message)) -> throw new NotReadable(place, reason + " " + message);
             case Calls.Answer.Said(OsdResponse other) -> {

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -203,9 +204,11 @@ final class SourceReads {
             return false;
         }
         CrcList crcs = cell.granuleCrcs();
-        if (crcs.size() != Crc.granuleCount(length) || (suspicious() && !cell.checkedHere()
-                && !crcs.equals(CrcList.of(Crc.granules(shard(place), offset, cell.payload().bytes()))))) {
-            refused(place, Reason.CORRUPT, "its bytes at " + offset + " do not have the CRCs that came with them");
+        OptionalLong wrong = crcs.size() != Crc.granuleCount(length) || (suspicious() && !cell.checkedHere())
+                ? Crc.firstWrong(shard(place), offset, cell.payload().bytes(), crcs)
+                : OptionalLong.empty();
+        if (wrong.isPresent()) {
+            refused(place, Reason.CORRUPT, "its bytes at " + wrong.getAsLong() + " do not have the CRCs that came with them");
             return false;
         }
         Read read = reads.computeIfAbsent(place, _ -> new Read());

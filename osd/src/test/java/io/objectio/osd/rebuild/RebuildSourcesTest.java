@@ -189,6 +189,18 @@ class RebuildSourcesTest {
     }
 
     @Test
+    @DisplayName("a damaged source is told with the granule in which it is damaged, not with where the read began")
+    void namesTheDamagedGranule() throws Exception {
+        Blob blob = cluster.stored(1, LARGE, 5);
+        cluster.damage(0, blob, 0, 17);
+        cluster.damage(1, blob, 1, 17);
+
+        RebuildResult result = cluster.one(6, cluster.wanted(blob, without(5), cluster.at(5, 6)));
+
+        assertThat(result.faults()).hasSize(2).allSatisfy(fault -> assertThat(fault.message()).contains(" at " + 17 * Crc.GRANULE_BYTES));
+    }
+
+    @Test
     void believesNoBytesThatDoNotMatchTheirGranules() throws Exception {
         Blob blob = cluster.stored(1, 4096, 5);
         CrcList crcs = CrcList.of(Crc.granules(blob.shard(3), 0, blob.shards().get(3)));
