@@ -126,6 +126,21 @@ class UnrepairableTest {
     }
 
     @Test
+    @DisplayName("S30: where only objects with too few shards wait, repair status says so before what the last try said")
+    void statusTellsWhatWaitsAtAnEmptyQueue() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            store.lose(store.putObject(store.createBucket(1, "photos"), "lost", 2), 3, 4, 5);
+
+            await().untilAsserted(() -> {
+                lease(store, List.of(), lease(store, List.of(), List.of()).stream()
+                        .map(task -> new RepairReport.Ended(task.lease(), false, "3 sources", List.of())).toList());
+                assertThat(reason(store)).startsWith("1 objects have too few shards").endsWith("3 sources");
+            });
+            assertThat(status(store).queue()).isZero();
+        }
+    }
+
+    @Test
     @DisplayName("S30: a damaged shard that cannot be made again counts as missing, and with two more its object has too few")
     void damagedShardsAreCounted() throws Exception {
         try (RepairFixture store = new RepairFixture(directory)) {

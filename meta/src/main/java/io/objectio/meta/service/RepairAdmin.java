@@ -79,7 +79,7 @@ final class RepairAdmin {
         long queue = RepairDesk.queue(counts);
         return new AdminResponse.RepairStatus(settings.paused(), settings.bytesPerSecond(), queue, Math.min(queue, view.inFlight()),
                 view.completed(),
-                view.etaSeconds().filter(_ -> queue > 0), reason(reader, map, settings, view, waiting), counts.missing(), counts.lost(),
+                view.etaSeconds().filter(_ -> queue > 0), reason(reader, map, counts, view, waiting), counts.missing(), counts.lost(),
                 moving,
                 (int) waiting,
                 misplaced(reader, map, counts),
@@ -116,7 +116,8 @@ final class RepairAdmin {
         return rates;
     }
 
-    private static String reason(MetaReader reader, ClusterMap map, RepairSettings settings, RepairDesk.View view, long waiting) {
+    private static String reason(MetaReader reader, ClusterMap map, Counts counts, RepairDesk.View view, long waiting) {
+        RepairSettings settings = reader.repairSettings();
         if (settings.paused()) {
             return "paused by an operator"
                     + (view.findings() > 0 ? ", and " + view.findings() + " shards that were found damaged or absent wait" : "")
@@ -130,11 +131,19 @@ final class RepairAdmin {
         }
         boolean allWait = view.candidates().stream().allMatch(candidate -> view.waiting().containsKey(candidate.work()));
         if (allWait) {
-            return (waiting > 0 ? noDisk(map, waiting) + "; of the rest " : "") + "the last try failed, tried again later: "
+            return (waiting > 0 ? noDisk(map, waiting) + "; of the rest " : "") + whatFailed(counts)
                     + view.waiting().values().iterator().next();
         }
         String limit = settings.bytesPerSecond() > 0 ? "limited by an operator to " + new ByteRate(settings.bytesPerSecond()) + "; " : "";
         return limit + view.pace().orElse("a repair manager is about to take the next task");
+    }
+
+    /** Objects that have too few shards are in no queue, and are tried all the same. */
+    private static String whatFailed(Counts counts) {
+        return RepairDesk.queue(counts) == 0 && counts.lost() > 0
+                ? counts.lost() + " objects have too few shards (`objectio-cli repair lost` names them) and are tried again at growing"
+                        + " intervals, at once when a disk is back; the last try: "
+                : "the last try failed, tried again later: ";
     }
 
     private static String nothingMissing(MetaReader reader, ClusterMap map, RepairDesk.View view) {
