@@ -60,11 +60,11 @@ public final class SyncProbe {
         int rounds = 0;
         try (DiskFile past = io.open(path, DiskIo.Mode.READ_WRITE_DIRECT)) {
             long began = ticker.nanos();
-            while (rounds < ROUNDS && ticker.nanos() - began < ENOUGH_NANOS) {
+            do {
                 long at = (long) rounds * GROUP_BYTES;
                 plain[rounds] = time(cached, group, at);
                 direct[rounds++] = time(past, group, at);
-            }
+            } while (rounds < ROUNDS && ticker.nanos() - began < ENOUGH_NANOS);
         }
         long plainNanos = middle(plain, rounds);
         long directNanos = middle(direct, rounds);

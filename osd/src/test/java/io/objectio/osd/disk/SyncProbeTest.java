@@ -55,6 +55,17 @@ class SyncProbeTest {
     }
 
     @Test
+    void aProcessThatStandsStillBeforeTheFirstRoundStillMeasuresOne() throws DiskIoException {
+        disk.createDirectories(FOLDER);
+        SyncProbe stalled = new SyncProbe(disk, () -> {
+            time.advance(Duration.ofSeconds(1));
+            return time.nanos();
+        });
+
+        assertThat(stalled.choose(FOLDER)).isEqualTo(SyncMethod.FDATASYNC);
+    }
+
+    @Test
     void aStartOnASlowDiskDoesNotWaitForAllRounds() throws DiskIoException {
         disk.createDirectories(FOLDER);
 
