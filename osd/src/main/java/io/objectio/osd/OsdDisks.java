@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -67,6 +68,8 @@ final class OsdDisks implements Disks, AutoCloseable {
     private final List<DiskSlot> slots;
     /** Held while it is decided which of two copies of a disk is taken in. */
     private final Object taking = new Object();
+    /** Threads that open, replace or revive a disk; some may have ended. */
+    private final List<Thread> openings = new CopyOnWriteArrayList<>();
     private final Opener opener;
     private final Prober prober;
     private final Watcher watcher;
@@ -165,8 +168,9 @@ final class OsdDisks implements Disks, AutoCloseable {
         ComparisonNote.done(store);
     }
 
-    private static void beside(DiskSlot slot, Runnable work) {
-        Thread.ofPlatform().name("open-" + slot.path().getFileName()).daemon().start(work);
+    private void beside(DiskSlot slot, Runnable work) {
+        openings.removeIf(thread -> !thread.isAlive());
+        openings.add(Thread.ofPlatform().name("open-" + slot.path().getFileName()).daemon().start(work));
     }
 
     private void open(DiskSlot slot) {
@@ -359,22 +363,22 @@ final class OsdDisks implements Disks, AutoCloseable {
         open(slot);
     }
 
-    /** Closes every store, side by side; what hangs is left behind after that time. */
+    /** Closes every store, side by side, also those that are being opened; what hangs is left behind after that time. */
     void close(Duration patience) throws InterruptedException {
         closed = true;
-        List<DiskStore> stores = slots.stream().flatMap(slot -> slot.close().stream()).toList();
-        CountDownLatch left = new CountDownLatch(stores.size());
-        for (DiskStore store : stores) {
-            Thread.ofPlatform().name("close-" + store.identity().path().getFileName()).daemon().start(() -> {
-                try {
-                    store.close();
-                } finally {
-                    left.countDown();
-                }
-            });
+        // An opening closes what it has opened when it finds this closed.
+        List<Thread> left = new ArrayList<>(openings);
+        for (DiskSlot slot : slots) {
+            slot.close().ifPresent(
+                    store -> left.add(Thread.ofPlatform().name("close-" + slot.path().getFileName()).daemon().start(store::close)));
         }
-        if (!left.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-            log.error("disks did not close, left behind after={}s count={}", patience.toSeconds(), left.getCount());
+        long end = System.nanoTime() + patience.toNanos();
+        for (Thread thread : left) {
+            thread.join(Duration.ofNanos(end - System.nanoTime()));
+        }
+        left.removeIf(thread -> !thread.isAlive());
+        if (!left.isEmpty()) {
+            log.error("disks did not close, left behind after={}s count={}", patience.toSeconds(), left.size());
         }
     }
 
