@@ -34,6 +34,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
@@ -297,7 +298,14 @@ class StoreModelTest {
                 intact.bytes().release();
             }
         }
-        List<ShardEntry> listed = get(store.list(Optional.empty(), 1000));
+        List<ShardEntry> listed;
+        try {
+            listed = get(store.list(Optional.empty(), 1000));
+        } catch (ExecutionException e) {
+            // The store's own threads count towards the cut, so it may come between the reads and the list.
+            assertThat(e).hasMessageContaining("the power is off");
+            return;
+        }
         assertThat(listed).extracting(ShardEntry::shard).containsExactlyInAnyOrderElementsOf(ids);
         assertThat(store.stats().shardCount()).isEqualTo(ids.size());
         if (afterStart) {
