@@ -372,9 +372,9 @@ final class OsdDisks implements Disks, AutoCloseable {
             slot.close().ifPresent(
                     store -> left.add(Thread.ofPlatform().name("close-" + slot.path().getFileName()).daemon().start(store::close)));
         }
-        long end = System.nanoTime() + patience.toNanos();
+        long end = ticker.nanos() + patience.toNanos();
         for (Thread thread : left) {
-            thread.join(Duration.ofNanos(end - System.nanoTime()));
+            thread.join(Duration.ofNanos(end - ticker.nanos()));
         }
         left.removeIf(thread -> !thread.isAlive());
         if (!left.isEmpty()) {
