@@ -201,6 +201,23 @@ class UnrepairableTest {
     }
 
     @Test
+    @DisplayName("S30: the spares in repair list are those that are left beside missing and damaged shards")
+    void damagedShardsCountInTheSparesOfTheList() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            PgRow pg = store.group();
+            BucketId bucket = store.createBucket(1, "photos");
+            BlobId damaged = store.putObject(bucket, "damaged", 2);
+            cannotBeMended(store, new ShardId(pg.id(), damaged, 0), new ShardId(pg.id(), damaged, 1));
+            store.lose(store.putObject(bucket, "short", 3), 3, 4);
+            assertThat(spares(store)).containsExactly("exceptions 0", "shard 0", "shard 0");
+
+            store.lose(damaged, 5);
+
+            assertThat(spares(store)).containsExactly("exceptions 0", "exceptions -1", "shard -1", "shard -1");
+        }
+    }
+
+    @Test
     @DisplayName("S30: osd disk-fail refuses a disk that has the fourth good shard of an object with two damaged ones")
     void damagedShardsCountInThePlanOfDiskFail() throws Exception {
         try (RepairFixture store = new RepairFixture(directory)) {
@@ -249,6 +266,11 @@ class UnrepairableTest {
             assertThat(store.awaitTask("rm1", RepairTask.Check.class).blobs())
                     .containsExactly(new RepairTask.CheckedBlob(pg.id(), blob, List.of(0, 1, 2)));
         }
+    }
+
+    private static List<String> spares(RepairFixture store) throws Exception {
+        return ((AdminResponse.RepairsAre) store.ask(new AdminRequest.ListRepairs(Optional.empty(), "", 100))).repairs().stream()
+                .map(repair -> repair.what() + " " + repair.spares()).toList();
     }
 
     private static List<String> effectsOfAStop(RepairFixture store) throws Exception {

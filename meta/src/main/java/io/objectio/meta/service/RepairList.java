@@ -7,6 +7,7 @@ import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
+import io.objectio.meta.state.DamagedBlob;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.Repair;
@@ -53,7 +54,8 @@ final class RepairList {
         RepairDesk.View view = desk.view(reader);
         List<Repair> all = new ArrayList<>();
         if (only.filter(RepairState.UNREPAIRABLE::equals).isEmpty()) {
-            view.candidates().forEach(candidate -> all.add(repair(reader, map, candidate, view)));
+            List<DamagedBlob> damaged = reader.damagedBlobs(map);
+            view.candidates().forEach(candidate -> all.add(repair(reader, map, with(damaged, candidate), view)));
         }
         all.addAll(damaged(reader, map));
         all.removeIf(one -> only.isPresent() && one.state() != only.get());
@@ -81,6 +83,15 @@ final class RepairList {
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("not a place in the list: " + after, e);
         }
+    }
+
+    /** The counts that a candidate is made of take a damaged shard for a good one. */
+    private static RepairOrder.Candidate with(List<DamagedBlob> damaged, RepairOrder.Candidate candidate) {
+        int spares = damaged.stream().filter(blob -> switch (candidate.work()) {
+            case RepairOrder.Work.Move(var pg) -> blob.pg().equals(pg);
+            case RepairOrder.Work.Exceptions(var pg, var gone) -> blob.pg().equals(pg) && blob.exceptions() && blob.gone() == gone;
+        }).mapToInt(DamagedBlob::spares).reduce(candidate.spares(), Math::min);
+        return new RepairOrder.Candidate(candidate.work(), spares, candidate.objects());
     }
 
     private static Repair repair(MetaReader reader, ClusterMap map, RepairOrder.Candidate candidate, RepairDesk.View view) {
@@ -134,7 +145,8 @@ final class RepairList {
             String where = one.disk().isEmpty()
                     ? " is missing"
                     : one.disk().flatMap(map::disk).map(row -> " on " + row.osd() + " " + row.path()).orElse("");
-            return new Repair(RepairState.UNREPAIRABLE, "shard", shard.pg(), Optional.of(shard.blob()), blob.owners(), -1, Optional.empty(),
+            return new Repair(RepairState.UNREPAIRABLE, "shard", shard.pg(), Optional.of(shard.blob()), blob.owners(), blob.spares(),
+                    Optional.empty(),
                     "shard " + (shard.index() + 1) + where + ": " + one.problem());
         })).toList();
     }

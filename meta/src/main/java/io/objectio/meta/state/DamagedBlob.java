@@ -12,18 +12,23 @@ import java.util.stream.Stream;
 /**
  * A blob with shards that could not be made again, as the disks are now.
  *
- * @param shards those that have not come to another disk since; without a disk where they are not there at all
- * @param gone   how many shards are not there at all, as the counts of the state have it
- * @param bad    how many are not there or damaged
- * @param owners objects that have bytes in it
+ * @param shards     those that have not come to another disk since; without a disk where they are not there at all
+ * @param gone       how many shards are not there at all, as the counts of the state have it
+ * @param bad        how many are not there or damaged
+ * @param exceptions has it exception rows?
+ * @param owners     objects that have bytes in it
  */
-public record DamagedBlob(PgId pg, BlobId blob, CodingScheme scheme, List<DamagedShard> shards, int gone, int bad, int owners) {
+public record DamagedBlob(PgId pg, BlobId blob, CodingScheme scheme, List<DamagedShard> shards, int gone, int bad, boolean exceptions,
+        int owners) {
     public DamagedBlob { shards = List.copyOf(shards); }
 
-    /** How many shards it can spare. */
+    /** How many shards it can spare when it is whole. */
     public int m() { return scheme.m(); }
 
-    boolean lost() { return bad > m(); }
+    /** How many more shards it can lose; below 0: fewer than k are good. */
+    public int spares() { return m() - bad; }
+
+    boolean lost() { return spares() < 0; }
 
     /** Is a damaged one there, among as many as it takes? */
     public boolean worthReading() { return bad > gone && gone <= m(); }

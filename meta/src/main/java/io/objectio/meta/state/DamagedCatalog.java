@@ -63,7 +63,8 @@ final class DamagedCatalog {
     private static Optional<DamagedBlob> blob(Rows rows, ClusterMap map, List<DamagedShard> listed) {
         BlobId blob = listed.getFirst().shard().blob();
         return map.pg(listed.getFirst().shard().pg()).flatMap(pg -> BlobCatalog.find(rows, pg.id(), blob).map(record -> {
-            Slots slots = Slots.of(pg, blob, BlobCatalog.exceptions(rows, pg.id(), blob));
+            var exceptions = BlobCatalog.exceptions(rows, pg.id(), blob);
+            Slots slots = Slots.of(pg, blob, exceptions);
             int gone = slots.gone(map, pg);
             List<DamagedShard> shards = listed.stream()
                     .map(one -> (gone >>> one.shard().index() & 1) == 0
@@ -71,7 +72,7 @@ final class DamagedCatalog {
                             : new DamagedShard(one.shard(), Optional.empty(), one.problem()))
                     .filter(one -> one.disk().map(slots.home(pg, one.shard().index())::equals).orElse(true)).toList();
             int bad = shards.stream().mapToInt(one -> 1 << one.shard().index()).reduce(gone, (one, other) -> one | other);
-            return new DamagedBlob(pg.id(), blob, pg.scheme(), shards, Integer.bitCount(gone), Integer.bitCount(bad),
+            return new DamagedBlob(pg.id(), blob, pg.scheme(), shards, Integer.bitCount(gone), Integer.bitCount(bad), !exceptions.isEmpty(),
                     BlobOwners.known(rows, blob, record));
         }));
     }
