@@ -97,7 +97,7 @@ final class SmallBlobs {
     }
 
     private void putTheRest(List<Made> made, List<CompletableFuture<WriteResult>> written) {
-        written.addAll(store.putAll(made.subList(written.size(), made.size()).stream().map(Made::here).toList()));
+        written.addAll(store.putAllInBackground(made.subList(written.size(), made.size()).stream().map(Made::here).toList()));
     }
 
     /** False if a source gave no answer: one that hangs would cost its deadline again for each portion. */

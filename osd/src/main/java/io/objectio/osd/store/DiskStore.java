@@ -34,8 +34,8 @@ public interface DiskStore extends AutoCloseable {
     /** Writes a whole small shard, the fast path: one call, no copy. */
     CompletableFuture<WriteResult> put(ShardPut put);
 
-    /** The same for several, which share a sync; one result for each, in the order given. */
-    List<CompletableFuture<WriteResult>> putAll(List<ShardPut> puts);
+    /** The same for several rebuilt ones, which share a sync; one result for each, in the order given. Reads in the background make room for them. */
+    List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts);
 
     /**
      * Begins a shard that comes cell by cell. The write belongs to owner (a connection): {@link #abandonAll} ends all of an owner's.
@@ -46,8 +46,8 @@ public interface DiskStore extends AutoCloseable {
     WriteOpening openShardWrite(Object owner, ShardHead head);
 
     /**
-     * The same for who may wait while clients are served: on threads of its own. A caller of low priority has to use this one, as a thread that is started
-     * for it inherits the priority for good.
+     * The same for who may wait while clients are served: on threads of its own, in turn with the reads in the background. A caller of low priority has to use this
+     * one, as a thread that is started for it inherits the priority for good.
      */
     WriteOpening openShardWriteInBackground(Object owner, ShardHead head);
 

@@ -10,6 +10,7 @@ import io.objectio.osd.disk.DiskIo;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.segment.LogEntry;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,10 +32,22 @@ final class LargeShardWrite implements ShardWrite {
     record Surroundings(DiskIo io, DiskLayout layout, LargeDirectories directories, DiskHealth health, Semaphore cells,
             Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog) {}
 
+    /** How a cell gets into the file. */
+    interface CellWriter {
+        CellWriter AT_ONCE = (file, cell, offset) -> {
+            file.write(cell, offset);
+            return false;
+        };
+
+        /** True if the file was synced after the cell. */
+        boolean write(DiskFile file, ByteBuffer cell, long offset) throws DiskIoException;
+    }
+
     private static final Logger log = LoggerFactory.getLogger(LargeShardWrite.class);
 
     private final Surroundings store;
     private final WorkPool pool;
+    private final CellWriter writer;
     private final ShardHead head;
     private final long fileNumber;
     private final Runnable onEnd;
@@ -48,10 +61,12 @@ final class LargeShardWrite implements ShardWrite {
     private boolean finishing;
     /** Touched by the steps alone. */
     private Optional<DiskFile> file = Optional.empty();
+    private boolean synced;
 
-    LargeShardWrite(Surroundings store, WorkPool pool, ShardHead head, long fileNumber, Runnable onEnd) {
+    LargeShardWrite(Surroundings store, WorkPool pool, CellWriter writer, ShardHead head, long fileNumber, Runnable onEnd) {
         this.store = store;
         this.pool = pool;
+        this.writer = writer;
         this.head = head;
         this.fileNumber = fileNumber;
         this.onEnd = onEnd;
@@ -162,7 +177,7 @@ final class LargeShardWrite implements ShardWrite {
                 // in one run of blocks, though other files grow beside it
                 boolean _ = opened.reserve(head.length());
             }
-            file.get().write(cell.bytes(), offset);
+            synced = writer.write(file.get(), cell.bytes(), offset);
             return new WriteResult.Taken(shard(), offset + cell.length());
         } catch (DiskIoException e) {
             return failed(e);
@@ -179,7 +194,9 @@ final class LargeShardWrite implements ShardWrite {
     private CompletableFuture<WriteResult> complete(int shardCrc, ShardHead sealed) {
         try {
             DiskFile whole = file.orElseThrow();
-            whole.sync();
+            if (!synced) {
+                whole.sync();
+            }
             whole.close();
             file = Optional.empty();
             store.io().syncDirectory(store.layout().largeDirectory(shard()));

@@ -63,15 +63,13 @@ final class LogDiskStore implements DiskStore {
     public CompletableFuture<WriteResult> put(ShardPut put) { return writes.put(put); }
 
     @Override
-    public List<CompletableFuture<WriteResult>> putAll(List<ShardPut> puts) { return writes.putAll(puts); }
+    public List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts) { return writes.putAllInBackground(puts); }
 
     @Override
-    public WriteOpening openShardWrite(Object owner, ShardHead head) { return writes.openShardWrite(owner, head, parts.files()); }
+    public WriteOpening openShardWrite(Object owner, ShardHead head) { return writes.openShardWrite(owner, head, false); }
 
     @Override
-    public WriteOpening openShardWriteInBackground(Object owner, ShardHead head) {
-        return writes.openShardWrite(owner, head, parts.backgroundFiles());
-    }
+    public WriteOpening openShardWriteInBackground(Object owner, ShardHead head) { return writes.openShardWrite(owner, head, true); }
 
     @Override
     public void abandonAll(Object owner) { writes.abandonAll(owner); }

@@ -1,6 +1,9 @@
 package io.objectio.osd.store;
 
 import io.objectio.common.time.Ticker;
+import io.objectio.osd.disk.DiskFile;
+import io.objectio.osd.disk.DiskIoException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -8,22 +11,27 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Lets clients' reads of one device go before those of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014).
+ * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0018).
  *
  * <pre>
  * a read for repair, where                   does
  * no client has read for two seconds         go at once
- * 6 MiB of such reads are under way          wait for one of them; one that is slow or hangs counts for a tenth of a second
+ * 8 MiB of repair are under way              wait for some of it to end; what is slow or hangs counts for a tenth of a second
  * a client reads, or processors are short    wait, for at most 10 ms a MiB
  * </pre>
  *
- * <p>So clients cannot stop a repair, however many they are. Threads: any. A client's read takes no lock here: a thread of low priority might hold it.
+ * <p>So clients cannot stop a repair, however many they are. A byte that repair writes counts twice until it is synced.
+ *
+ * <p>Threads: any. A client's read takes no lock here: a thread of low priority might hold it.
  */
 final class RightOfWay {
     private static final long CLIENTS_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long PATIENCE_NANOS_PER_BYTE = 10;
     /** About a read of a small shard. */
     private static final long STEP_NANOS = 500_000;
+
+    /** A device takes longer to write and flush a byte than to read it. */
+    private static final long WRITE_WEIGHT = 2;
 
     interface Read<T, E extends Exception> {
         T get() throws E;
@@ -32,14 +40,14 @@ final class RightOfWay {
     private final Ticker ticker;
     private final LongSupplier processorsRest;
     private final LongConsumer pause;
-    private final ReadRoom room;
+    private final RepairRoom room;
     private final AtomicInteger clientsReading = new AtomicInteger();
     private volatile long clientAt;
 
     /** processorsRest: as {@link ProcessorShare#restNanos}; pause: holds its thread for about so many nanoseconds. */
     RightOfWay(Ticker ticker, LongSupplier processorsRest, LongConsumer pause) {
         this.ticker = ticker;
-        this.room = new ReadRoom(ticker);
+        this.room = new RepairRoom(ticker);
         this.processorsRest = processorsRest;
         this.pause = pause;
         this.clientAt = ticker.nanos() - CLIENTS_NANOS;
@@ -60,14 +68,42 @@ final class RightOfWay {
      * while those whose turn it is look something up.
      */
     <T, E extends Exception> T forRepair(int bytes, Read<T, E> read) throws E {
-        if (ticker.nanos() - clientAt >= CLIENTS_NANOS) {
+        if (noClients()) {
             return read.get();
         }
-        try (ReadRoom.Turn _ = room.enter(bytes)) {
+        try (RepairRoom.Turn _ = room.enter(bytes)) {
             giveWay(bytes * PATIENCE_NANOS_PER_BYTE);
             return read.get();
         }
     }
+
+    /**
+     * Writes a piece of a rebuilt shard on this thread. Beside clients it waits for room as a read does and is synced before it leaves: else the next flush
+     * of the device, whoever asks for it, would take as long as all such pieces together.
+     *
+     * @return whether the file was synced after the piece
+     */
+    boolean writeForRepair(DiskFile file, ByteBuffer piece, long offset) throws DiskIoException {
+        if (noClients()) {
+            file.write(piece, offset);
+            return false;
+        }
+        try (RepairRoom.Turn _ = room.enter(WRITE_WEIGHT * piece.remaining())) {
+            file.write(piece, offset);
+            file.sync();
+            return true;
+        }
+    }
+
+    /** A log has been given so many rebuilt bytes, which count until {@code synced} ends in any way. Does not wait. */
+    void loggedForRepair(long bytes, CompletableFuture<?> synced) {
+        if (!noClients()) {
+            RepairRoom.Turn turn = room.squeezeIn(WRITE_WEIGHT * bytes);
+            CompletableFuture<?> _ = synced.whenComplete((_, _) -> turn.close());
+        }
+    }
+
+    private boolean noClients() { return ticker.nanos() - clientAt >= CLIENTS_NANOS; }
 
     /** For processors in one pause: each waking costs some of what it waits for. */
     private void giveWay(long patienceNanos) {

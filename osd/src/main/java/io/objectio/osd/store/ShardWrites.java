@@ -52,7 +52,7 @@ final class ShardWrites {
         return refused(put).map(CompletableFuture::completedFuture).orElseGet(() -> commits.commit(entry(put)));
     }
 
-    List<CompletableFuture<WriteResult>> putAll(List<ShardPut> puts) {
+    List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts) {
         List<Optional<WriteResult>> refusals = new ArrayList<>();
         List<LogEntry.Write> good = new ArrayList<>();
         for (ShardPut put : puts) {
@@ -61,8 +61,18 @@ final class ShardWrites {
                 good.add(entry(put));
             }
         }
-        Iterator<CompletableFuture<WriteResult>> results = commits.commit(good).iterator();
+        Iterator<CompletableFuture<WriteResult>> results = commitInBackground(good).iterator();
         return refusals.stream().map(refusal -> refusal.map(CompletableFuture::completedFuture).orElseGet(results::next)).toList();
+    }
+
+    /** The log syncs in order, so the last one stands for all. */
+    private List<CompletableFuture<WriteResult>> commitInBackground(List<LogEntry.Write> writes) {
+        long bytes = writes.stream().mapToLong(LogEntry.Write::length).sum();
+        List<CompletableFuture<WriteResult>> results = commits.commit(writes);
+        if (!results.isEmpty()) {
+            parts.way().loggedForRepair(bytes, results.getLast());
+        }
+        return results;
     }
 
     /** Why it is not stored, if so; its bytes are released then. */
@@ -86,8 +96,7 @@ final class ShardWrites {
         return new LogEntry.Put(head.shard(), head.scheme(), head.manifest(), put.granuleCrcs(), put.shardCrc(), List.of(put.bytes()));
     }
 
-    /** files: the threads that write the file of a large shard. */
-    WriteOpening openShardWrite(Object owner, ShardHead head, WorkPool files) {
+    WriteOpening openShardWrite(Object owner, ShardHead head, boolean background) {
         Optional<WriteResult> refused = refusal(head.shard(), head.length());
         if (refused.isPresent()) {
             return new WriteOpening.Refused(refused.get());
@@ -103,15 +112,18 @@ final class ShardWrites {
             return new WriteOpening.Refused(new WriteResult.Busy(head.shard(), openWrites.count() + " writes are open"));
         }
         ShardWrite write = large
-                ? openLarge(owner, head, files)
-                : new SmallShardWrite(head, commits::commit, ended -> openWrites.leave(owner, ended));
+                ? openLarge(owner, head, background)
+                : new SmallShardWrite(head, background ? whole -> commitInBackground(List.of(whole)).getFirst() : commits::commit,
+                        ended -> openWrites.leave(owner, ended));
         openWrites.add(owner, write);
         return new WriteOpening.Opened(write);
     }
 
-    private ShardWrite openLarge(Object owner, ShardHead head, WorkPool files) {
+    private ShardWrite openLarge(Object owner, ShardHead head, boolean background) {
+        WorkPool files = background ? parts.backgroundFiles() : parts.files();
+        LargeShardWrite.CellWriter writer = background ? parts.way()::writeForRepair : LargeShardWrite.CellWriter.AT_ONCE;
         CompletableFuture<ShardWrite> self = new CompletableFuture<>();
-        LargeShardWrite write = new LargeShardWrite(largeSurroundings, files, head, fileNumbers.getAndIncrement(), () -> {
+        LargeShardWrite write = new LargeShardWrite(largeSurroundings, files, writer, head, fileNumbers.getAndIncrement(), () -> {
             parts.space().giveBack(head.length());
             openWrites.leave(owner, self.join());
         });

@@ -280,7 +280,7 @@ public final class MemoryStore implements DiskStore {
     }
 
     @Override
-    public List<CompletableFuture<WriteResult>> putAll(List<ShardPut> puts) { return puts.stream().map(this::put).toList(); }
+    public List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts) { return puts.stream().map(this::put).toList(); }
 
     @Override
     public CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit) {

@@ -229,7 +229,7 @@ class DiskStoreTest {
         DiskStore store = open();
         assertThat(store.put(Shards.put(Shards.id(2), Shards.bytes(2, 100))).join()).isInstanceOf(WriteResult.Stored.class);
 
-        List<CompletableFuture<WriteResult>> results = store.putAll(List.of(Shards.put(Shards.id(1), Shards.bytes(1, 100)),
+        List<CompletableFuture<WriteResult>> results = store.putAllInBackground(List.of(Shards.put(Shards.id(1), Shards.bytes(1, 100)),
                 Shards.put(Shards.id(2), Shards.bytes(9, 100)), Shards.put(Shards.id(3), Shards.bytes(3, 100)),
                 Shards.put(Shards.id(3), Shards.bytes(9, 100)), Shards.put(Shards.id(1), Shards.bytes(9, 100))));
 

@@ -13,35 +13,45 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two folders of one file system have one {@link RightOfWay}. */
 class DisksOfADeviceTest extends FaultyStoreFixture {
     private static final int PIECE = DiskStore.MAX_READ_BYTES;
-    private static final int FILL_THE_ROOM = 3;
+    private static final int FILL_THE_ROOM = 4;
 
     private final Path other = Path.of(root + "b");
+    private final DiskStoreOpener opener = new DiskStoreOpener(disk, indexes, Clock.system(), nanos::get, RandomSource.seeded(3), memory,
+            ledger);
+
+    @BeforeEach
+    void formatTheOther() throws Exception {
+        new DiskFormatter(disk, Clock.system(), RandomSource.seeded(2)).format(other, CLUSTER, new OsdId("osd1"), Incarnation.of(1, 1));
+    }
 
     @Test
-    @DisplayName("R23: each kind of read for repair waits for those of another disk of the device, and a client's read does not")
+    @DisplayName("R23: each kind of read for repair and its writes wait for the reads of another disk of the device, and clients do not")
     void repairWaitsItsTurnAndClientsDoNot() throws Exception {
-        new DiskFormatter(disk, Clock.system(), RandomSource.seeded(2)).format(other, CLUSTER, new OsdId("osd1"), Incarnation.of(1, 1));
-        DiskStoreOpener opener = new DiskStoreOpener(disk, indexes, Clock.system(), nanos::get, RandomSource.seeded(3), memory, ledger);
-        try (DiskStore busy = filled(opener, root); DiskStore beside = filled(opener, other)) {
+        try (DiskStore busy = filled(root); DiskStore beside = filled(other)) {
             disk.hangOnlyReads();
             List<CompletableFuture<ShardRead>> held = Stream.generate(() -> busy.readInBackground(Shards.id(2), 0, PIECE))
                     .limit(FILL_THE_ROOM).toList();
-            await().until(() -> IntStream.range(0, FILL_THE_ROOM).allMatch(i -> disk.hangs(threads(root) + i)));
+            await().until(() -> IntStream.range(0, FILL_THE_ROOM).allMatch(i -> disk.hangs("back-" + root.getFileName() + "-" + i)));
             Runnable endHeld = disk.hangNoMore();
 
             CompletableFuture<ShardRead> small = beside.readInBackground(Shards.id(1), 0, 3000);
             CompletableFuture<ShardRead> large = beside.readInBackground(Shards.id(2), 0, PIECE);
             CompletableFuture<ShardsRead> many = beside.readSmall(List.of(Shards.id(1)));
+            CompletableFuture<WriteResult> rebuilt = rebuild(beside, 3, PIECE);
             try {
-                await().until(() -> waitingForRoom() == 3);
+                await().until(() -> waitingForRoom() == 4);
                 release(beside.read(Shards.id(1), 0, 3000));
-                assertThat(List.of(small, large, many)).noneMatch(CompletableFuture::isDone);
+                assertThat(get(putLarge(beside, 4))).isInstanceOf(WriteResult.Stored.class);
+                assertThat(List.of(small, large, many, rebuilt)).noneMatch(CompletableFuture::isDone);
             } finally {
                 endHeld.run();
             }
@@ -51,12 +61,40 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
             }
             assertThat(get(many).parts().getFirst()).isPresent();
             get(many).bytes().release();
+            assertThat(get(rebuilt)).isInstanceOf(WriteResult.Stored.class);
         }
         assertThat(memory.inUse()).isZero();
     }
 
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(booleans = {true, false})
+    @DisplayName("R23: reads for repair wait until 4 MiB of small shards are synced, put together or one by one")
+    void readsWaitForTheSyncOfSmallShards(boolean together) throws Exception {
+        try (DiskStore busy = filled(root); DiskStore beside = filled(other)) {
+            disk.hang();
+            List<Integer> numbers = IntStream.range(10, 10 + 32).boxed().toList();
+            List<CompletableFuture<WriteResult>> written = together
+                    ? busy.putAllInBackground(numbers.stream().map(i -> Shards.put(Shards.id(i), Shards.bytes(i, 128 << 10))).toList())
+                    : numbers.stream().map(i -> rebuild(busy, i, 128 << 10)).toList();
+
+            CompletableFuture<ShardRead> read = beside.readInBackground(Shards.id(1), 0, 3000);
+            try {
+                await().until(() -> waitingForRoom() == 1);
+            } finally {
+                disk.resume();
+            }
+
+            release(read);
+            assertThat(written).allSatisfy(one -> assertThat(get(one)).isInstanceOf(WriteResult.Stored.class));
+        }
+    }
+
+    private static CompletableFuture<WriteResult> rebuild(DiskStore store, int number, int length) {
+        return putLarge(store.openShardWriteInBackground("rebuild", Shards.head(Shards.id(number), length)), number, length);
+    }
+
     /** With a small shard and a large one, which a client has read. */
-    private static DiskStore filled(DiskStoreOpener opener, Path folder) throws Exception {
+    private DiskStore filled(Path folder) throws Exception {
         DiskStore store = opener.open(folder, CLUSTER, CONFIG, (_, _, _) -> {});
         WriteOpening large = store.openShardWrite("connection", Shards.head(Shards.id(2), PIECE));
         assertThat(List.of(get(put(store, 1)), get(putLarge(large, 2, PIECE)))).hasOnlyElementsOfType(WriteResult.Stored.class);
@@ -68,11 +106,10 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
         assertThat(get(read)).isInstanceOfSatisfying(ShardRead.Found.class, found -> found.bytes().release());
     }
 
-    private static String threads(Path folder) { return "back-" + folder.getFileName() + "-"; }
-
     private long waitingForRoom() {
-        return Thread.getAllStackTraces().entrySet().stream().filter(thread -> thread.getKey().getName().startsWith(threads(other)))
-                .filter(thread -> Stream.of(thread.getValue()).anyMatch(frame -> frame.getClassName().equals(ReadRoom.class.getName())))
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getName().contains("-" + other.getFileName() + "-"))
+                .filter(thread -> Stream.of(thread.getValue()).anyMatch(frame -> frame.getClassName().equals(RepairRoom.class.getName())))
                 .count();
     }
 }

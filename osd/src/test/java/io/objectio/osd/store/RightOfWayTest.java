@@ -61,9 +61,9 @@ class RightOfWayTest {
     @Test
     void withoutClientsRepairHasTheWholeMachine() {
         processorsFreeAt = Long.MAX_VALUE;
-        beginReads(8, MIB);
+        beginReads(12, MIB);
 
-        assertThat(begun).hasValue(8);
+        assertThat(begun).hasValue(12);
         assertThat(now).hasValue(0);
     }
 
@@ -126,23 +126,35 @@ class RightOfWayTest {
     }
 
     @Test
-    void besideClientsSixMiBAreUnderWayAtMost() {
+    void besideClientsEightMiBAreUnderWayAtMost() {
         clientHasRead();
-        beginReads(14, MIB / 2);
-        assertThat(begun).hasValue(12);
+        beginReads(18, MIB / 2);
+        assertThat(begun).hasValue(16);
 
         held.getFirst().complete(null);
-        await().until(() -> begun.get() == 13);
+        await().until(() -> begun.get() == 17);
+    }
+
+    @Test
+    void bytesInALogCountTwiceUntilTheirSyncHasEnded() {
+        clientHasRead();
+        CompletableFuture<Void> synced = new CompletableFuture<>();
+        way.loggedForRepair(3 * MIB, synced);
+        beginReads(8, MIB);
+        assertThat(begun).hasValue(2);
+
+        synced.completeExceptionally(new IllegalStateException("one that fails has ended, too"));
+        await().until(() -> begun.get() == 8);
     }
 
     @Test
     void readsThatHangDoNotStopTheOtherDisksOfTheDevice() {
         clientHasRead();
-        beginReads(7, MIB);
-        assertThat(begun).hasValue(6);
+        beginReads(9, MIB);
+        assertThat(begun).hasValue(8);
 
         now.addAndGet(100 * MILLI);
-        await().until(() -> begun.get() == 7);
+        await().until(() -> begun.get() == 9);
     }
 
     @Test
@@ -152,9 +164,9 @@ class RightOfWayTest {
             now.addAndGet(100 * MILLI);
             return way.forRepair(MIB, now::get);
         });
-        beginReads(7, MIB);
+        beginReads(9, MIB);
 
-        assertThat(begun).hasValue(6);
+        assertThat(begun).hasValue(8);
     }
 
     @Test
@@ -163,8 +175,8 @@ class RightOfWayTest {
         assertThatThrownBy(() -> way.forRepair(MIB, () -> {
             throw new IllegalStateException("broken");
         })).hasMessage("broken");
-        beginReads(6, MIB);
+        beginReads(8, MIB);
 
-        assertThat(begun).hasValue(6);
+        assertThat(begun).hasValue(8);
     }
 }

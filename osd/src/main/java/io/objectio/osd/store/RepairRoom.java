@@ -11,19 +11,19 @@ import java.util.concurrent.TimeUnit;
  * Bounds the bytes that repair has under way on one device, first come first served. Who leaves lets in those that fit, so a thread is woken once: a fair
  * semaphore also wakes the one behind it, for nothing. Threads: any.
  */
-final class ReadRoom {
+final class RepairRoom {
     /** What a client finds before it in the device's queue; enough that the device works while bytes are checked. */
-    private static final int ROOM_BYTES = 3 * DiskStore.MAX_READ_BYTES;
-    /** A read that is slow or hangs counts for so long. */
+    private static final int ROOM_BYTES = 4 * DiskStore.MAX_READ_BYTES;
+    /** What is slow or hangs counts for so long. */
     private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
 
-    /** Closed when the read has ended. */
+    /** Closed when the read or write has ended. */
     final class Turn implements AutoCloseable {
-        private final int bytes;
+        private final long bytes;
         private final CountDownLatch begun = new CountDownLatch(1);
         private long since;
 
-        private Turn(int bytes) { this.bytes = bytes; }
+        private Turn(long bytes) { this.bytes = bytes; }
 
         @Override
         public void close() { leave(this); }
@@ -33,13 +33,13 @@ final class ReadRoom {
     private final Queue<Turn> waiting = new ArrayDeque<>();
     /** The oldest first. */
     private final Queue<Turn> inside = new ArrayDeque<>();
-    private int usedBytes;
+    private long usedBytes;
 
-    ReadRoom(Ticker ticker) { this.ticker = ticker; }
+    RepairRoom(Ticker ticker) { this.ticker = ticker; }
 
-    /** Waits for room for at most {@link DiskStore#MAX_READ_BYTES}; a thread that is interrupted goes on without. */
-    Turn enter(int bytes) {
-        Turn turn = new Turn(bytes);
+    /** Waits for room, for all of it at most; a thread that is interrupted goes on without. */
+    Turn enter(long bytes) {
+        Turn turn = new Turn(Math.min(bytes, ROOM_BYTES));
         join(turn);
         try {
             while (!turn.begun.await(TURN_NANOS, TimeUnit.NANOSECONDS)) {
@@ -48,6 +48,13 @@ final class ReadRoom {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        return turn;
+    }
+
+    /** For who cannot wait: takes the room at once, also what is not there, and the others wait the longer. */
+    synchronized Turn squeezeIn(long bytes) {
+        Turn turn = new Turn(bytes);
+        begin(turn, ticker.nanos());
         return turn;
     }
 
@@ -71,11 +78,14 @@ final class ReadRoom {
             usedBytes -= inside.remove().bytes;
         }
         while (!waiting.isEmpty() && usedBytes + waiting.element().bytes <= ROOM_BYTES) {
-            Turn next = waiting.remove();
-            next.since = now;
-            inside.add(next);
-            usedBytes += next.bytes;
-            next.begun.countDown();
+            begin(waiting.remove(), now);
         }
+    }
+
+    private void begin(Turn turn, long now) {
+        turn.since = now;
+        inside.add(turn);
+        usedBytes += turn.bytes;
+        turn.begun.countDown();
     }
 }

@@ -1,0 +1,68 @@
+package io.objectio.osd.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.checksum.Crc;
+import io.objectio.common.id.ShardId;
+import io.objectio.osd.disk.DiskIoException;
+import io.objectio.osd.disk.DiskLayout;
+import io.objectio.osd.disk.DiskState;
+import io.objectio.osd.disk.FaultyDisk.Call;
+import io.objectio.osd.disk.FaultyDisk.Loss;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Beside clients each piece of a rebuilt large shard is synced, and without them the whole file. */
+class SyncedPiecesTest extends FaultyStoreFixture {
+    private static final int PIECE = 1 << 20;
+    private static final ShardId SHARD = Shards.id(7);
+
+    private final ByteBuffer bytes = Shards.bytes(7, 2 * PIECE);
+
+    @ParameterizedTest(name = "beside clients: first piece {0}, second {1}")
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    @DisplayName("A rebuilt shard that was answered survives a power cut, whenever clients came and went")
+    void rebuiltShardSurvivesAPowerCut(boolean first, boolean second) throws Exception {
+        try (DiskStore store = open()) {
+            assertThat(rebuild(store, first, second)).isInstanceOf(WriteResult.Stored.class);
+            disk.cutPowerAt(1);
+        }
+        disk.powerOn(Loss.LOST, 1);
+        indexes.crash(1);
+
+        try (DiskStore again = open()) {
+            assertThat(verify(again, 7)).isInstanceOf(ShardVerification.Intact.class);
+        }
+    }
+
+    @Test
+    @DisplayName("R23: the second piece has a sync of its own; that it fails once fails the shard and the disk")
+    void failedSyncOfAPieceIsNotForgotten() throws Exception {
+        try (DiskStore store = open()) {
+            disk.failOn(Call.SYNC, path -> path.startsWith(new DiskLayout(root).large()), 1, DiskIoException.Kind.FAILED, true);
+
+            assertThat(rebuild(store, true, true)).isInstanceOf(WriteResult.Unavailable.class);
+            assertThat(store.stats().state()).isEqualTo(DiskState.FAILED);
+        }
+    }
+
+    /** besideClients: for each piece. */
+    private WriteResult rebuild(DiskStore store, boolean... besideClients) throws Exception {
+        ShardHead head = Shards.head(SHARD, bytes.remaining());
+        ShardWrite write = ((WriteOpening.Opened) store.openShardWriteInBackground("rebuild", head)).write();
+        for (int i = 0; i < besideClients.length; i++) {
+            if (besideClients[i]) {
+                assertThat(get(store.read(Shards.id(1), 0, 1))).isInstanceOf(ShardRead.Absent.class);
+            } else {
+                nanos.addAndGet(Duration.ofSeconds(2).toNanos());
+            }
+            ByteBuffer piece = bytes.slice(i * PIECE, PIECE);
+            get(write.append(Shards.crcs(SHARD, (long) i * PIECE, piece), Shards.payload(piece)));
+        }
+        return get(write.finish(Crc.of(bytes), head.manifest()));
+    }
+}
