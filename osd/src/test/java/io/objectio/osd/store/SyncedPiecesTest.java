@@ -7,14 +7,17 @@ import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.DiskState;
+import io.objectio.osd.disk.FaultyDisk;
 import io.objectio.osd.disk.FaultyDisk.Call;
 import io.objectio.osd.disk.FaultyDisk.Loss;
+import io.objectio.osd.index.MemoryIndexes;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Beside clients each piece of a rebuilt large shard is synced, and without them the whole file. */
 class SyncedPiecesTest extends FaultyStoreFixture {
@@ -37,6 +40,34 @@ class SyncedPiecesTest extends FaultyStoreFixture {
         try (DiskStore again = open()) {
             assertThat(verify(again, 7)).isInstanceOf(ShardVerification.Intact.class);
         }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @EnumSource(Loss.class)
+    @DisplayName("A power cut at any step of a rebuild beside clients leaves the whole shard, or none and no answer that it is stored")
+    void powerCutAtEachStep(Loss loss) throws Exception {
+        int at = 0;
+        boolean stored = false;
+        while (!stored) {
+            assertThat(++at).as("steps of one shard").isLessThan(40);
+            FaultyDisk copy = disk.copy();
+            MemoryIndexes with = indexes.copy();
+            try (DiskStore store = open(copy, with)) {
+                copy.cutPowerAt(at);
+                stored = rebuild(store, true, true) instanceof WriteResult.Stored;
+                if (!copy.powerIsCut()) {
+                    copy.cutPowerAt(1);
+                }
+            }
+            copy.powerOn(loss, at);
+            with.crash(at);
+
+            try (DiskStore again = open(copy, with)) {
+                assertThat(verify(again, 7)).as("cut at %d", at).isInstanceOfAny(ShardVerification.Intact.class,
+                        stored ? ShardVerification.Intact.class : ShardVerification.Absent.class);
+            }
+        }
+        assertThat(at).as("two writes, their syncs and the log's record were cut").isGreaterThan(5);
     }
 
     @Test
