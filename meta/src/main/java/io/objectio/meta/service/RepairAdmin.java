@@ -147,7 +147,7 @@ final class RepairAdmin {
     }
 
     private static String nothingMissing(MetaReader reader, ClusterMap map, RepairDesk.View view) {
-        int damaged = RepairList.damaged(reader, map).size();
+        int damaged = RepairList.damaged(reader.damagedBlobs(map), map).size();
         if (damaged > 0) {
             return damaged + " shards cannot be made again; `objectio-cli repair list --state unrepairable` names them";
         }

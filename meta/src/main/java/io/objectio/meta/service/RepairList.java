@@ -53,11 +53,11 @@ final class RepairList {
         ClusterMap map = cache.map(reader);
         RepairDesk.View view = desk.view(reader);
         List<Repair> all = new ArrayList<>();
+        List<DamagedBlob> damaged = reader.damagedBlobs(map);
         if (only.filter(RepairState.UNREPAIRABLE::equals).isEmpty()) {
-            List<DamagedBlob> damaged = reader.damagedBlobs(map);
             view.candidates().forEach(candidate -> all.add(repair(reader, map, with(damaged, candidate), view)));
         }
-        all.addAll(damaged(reader, map));
+        all.addAll(damaged(damaged, map));
         all.removeIf(one -> only.isPresent() && one.state() != only.get());
         int from = after.isEmpty() ? 0 : Math.clamp(parse(after), 0, all.size());
         int to = Math.min(all.size(), from + limit);
@@ -139,8 +139,8 @@ final class RepairList {
     }
 
     /** Damaged and missing shards that cannot be made again, of blobs that are not lost as a whole. */
-    static List<Repair> damaged(MetaReader reader, ClusterMap map) {
-        return reader.damagedBlobs(map).stream().filter(blob -> blob.gone() <= blob.m()).flatMap(blob -> blob.shards().stream().map(one -> {
+    static List<Repair> damaged(List<DamagedBlob> blobs, ClusterMap map) {
+        return blobs.stream().filter(blob -> blob.gone() <= blob.m()).flatMap(blob -> blob.shards().stream().map(one -> {
             ShardId shard = one.shard();
             String where = one.disk().isEmpty()
                     ? " is missing"
