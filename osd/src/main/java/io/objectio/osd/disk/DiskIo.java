@@ -20,6 +20,8 @@ public interface DiskIo {
         READ_WRITE_LARGE_DIRECT,
         /** For reading large pieces that nobody reads again soon: the page cache may be passed by. */
         READ_ONCE,
+        /** For reading what the disk itself has: whole blocks into aligned memory pass the page cache by, wherever the file system can. */
+        READ_DIRECT,
         /** For reading and writing; EXISTS if it is there. */
         CREATE_NEW,
         /** As CREATE_NEW, for a large file that is written once in large pieces: the page cache may be passed by. */

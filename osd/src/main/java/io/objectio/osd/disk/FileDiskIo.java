@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +57,8 @@ public final class FileDiskIo implements DiskIo {
                 case READ_WRITE_LARGE_DIRECT -> openDirect(path, DirectLogFile.LARGE_BYTES);
                 case CREATE_NEW -> openChannel(path, NEW);
                 case CREATE_LARGE -> openLarge(path);
-                case READ_ONCE -> openOnce(path);
+                case READ_ONCE -> openOnce(path, DirectChoice::readsDirect);
+                case READ_DIRECT -> openOnce(path, DirectChoice::possible);
             };
         } catch (IOException e) {
             throw failure("open", path, e);
@@ -93,9 +95,9 @@ public final class FileDiskIo implements DiskIo {
         return openChannel(path, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE));
     }
 
-    private DiskFile openOnce(Path path) throws IOException {
+    private DiskFile openOnce(Path path, Predicate<DirectChoice> direct) throws IOException {
         FileIdentity identity = identityOf(path);
-        if (DIRECT.isPresent() && choice(path, identity).readsDirect()) {
+        if (DIRECT.isPresent() && direct.test(choice(path, identity))) {
             try {
                 FileChannel channel = FileChannel.open(path, Set.of(StandardOpenOption.READ, DIRECT.get()));
                 return new OnceReadFile(path, new OnceReadFile.Direct() {

@@ -35,13 +35,28 @@ final class Segment {
 
     DiskFile file() { return file; }
 
-    /** The file for reads of what nobody asks for again soon. For holders; opened by the first, without the lock, as the disk may hang. */
+    /**
+     * The file for reads past the page cache; the usual one while its name leads nowhere or elsewhere, as after compaction or with another disk in this one's
+     * place. For holders; opened by the first, without the lock, as the disk may hang.
+     */
     DiskFile once() throws DiskIoException {
         Optional<DiskFile> known = knownOnce();
         if (known.isPresent()) {
             return known.get();
         }
-        DiskFile opened = onceOpener.open();
+        DiskFile opened;
+        try {
+            opened = onceOpener.open();
+        } catch (DiskIoException e) {
+            if (e.kind() != DiskIoException.Kind.NOT_FOUND) {
+                throw e;
+            }
+            return file;
+        }
+        if (!opened.identity().equals(file.identity())) {
+            opened.close();
+            return file;
+        }
         synchronized (this) {
             if (once.isEmpty()) {
                 once = Optional.of(opened);

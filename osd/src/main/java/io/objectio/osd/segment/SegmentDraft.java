@@ -77,7 +77,7 @@ final class SegmentDraft {
         file.close();
         orClose(inTheMaking(), () -> io.rename(inTheMaking(), named));
         orClose(named, () -> io.syncDirectory(layout.log()));
-        return new Segment(header.seed(), io.open(named, mode), bytes, () -> io.open(named, DiskIo.Mode.READ_ONCE));
+        return new Segment(header.seed(), io.open(named, mode), bytes, () -> io.open(named, DiskIo.Mode.READ_DIRECT));
     }
 
     /** Nobody needs it any more. */

@@ -27,7 +27,7 @@ public final class SegmentReader {
 
     /** Blocks of a segment that were read. */
     public interface Blocks {
-        /** Checks the head of a small shard's record among them; not its data. */
+        /** Checks the head of a record among them; not its data. */
         Result head(ShardId shard, IndexEntry entry);
     }
 
@@ -46,9 +46,13 @@ public final class SegmentReader {
         return entry.offset() - entry.offset() % GroupHeader.ALIGNMENT;
     }
 
-    /** Bytes of all blocks that the record of a small shard touches. */
+    /** Bytes of all blocks that the record touches. */
     public static int blockBytes(IndexEntry entry) {
-        return GroupHeader.align((int) (entry.offset() - blocksFrom(entry) + headLength(entry) + entry.dataLength()));
+        return GroupHeader.align((int) (entry.offset() - blocksFrom(entry) + lengthInLog(entry)));
+    }
+
+    private static long lengthInLog(IndexEntry entry) {
+        return headLength(entry) + (entry.kind() == IndexEntry.Kind.SHARD ? entry.dataLength() : 0);
     }
 
     /**
@@ -59,9 +63,7 @@ public final class SegmentReader {
         int wanted = target.limit();
         Optional<Segment> held = segments.hold(entry.segment());
         if (held.isEmpty()) {
-            return segments.isKnown(entry.segment())
-                    ? new Result.Bad("both headers of segment " + entry.segment() + " are bad")
-                    : new Result.Gone();
+            return notHeld(entry);
         }
         Segment segment = held.get();
         try {
@@ -92,13 +94,25 @@ public final class SegmentReader {
             PlaceSeed seed = held.get().seed();
             return Optional.of((shard, entry) -> {
                 int at = (int) (entry.offset() - from);
-                return at + headLength(entry) + entry.dataLength() > count
+                return at + lengthInLog(entry) > count
                         ? new Result.Bad("segment " + segment + " ends at " + (from + count))
                         : check(seed, shard, entry, target.slice(at, count - at));
             });
         } finally {
             held.get().letGo();
         }
+    }
+
+    /** The same for the {@link #blockBytes} of one record, whose head is checked. */
+    public Result readOnce(ShardId shard, IndexEntry entry, ByteBuffer target) throws DiskIoException {
+        Optional<Blocks> blocks = readOnce(entry.segment(), blocksFrom(entry), target.slice(0, blockBytes(entry)));
+        return blocks.isPresent() ? blocks.get().head(shard, entry) : notHeld(entry);
+    }
+
+    private Result notHeld(IndexEntry entry) {
+        return segments.isKnown(entry.segment())
+                ? new Result.Bad("both headers of segment " + entry.segment() + " are bad")
+                : new Result.Gone();
     }
 
     /** Bytes as they are from offsetInRecord on, unchecked; how many there were, or empty if the segment is gone or its headers are bad. */

@@ -168,7 +168,7 @@ public final class SegmentSet implements AutoCloseable {
                 return Optional.empty();
             }
             return Optional
-                    .of(new Segment(seed.get(), file, file.length(), () -> io.open(layout.segment(sequence), DiskIo.Mode.READ_ONCE)));
+                    .of(new Segment(seed.get(), file, file.length(), () -> io.open(layout.segment(sequence), DiskIo.Mode.READ_DIRECT)));
         } catch (DiskIoException e) {
             file.close();
             throw e;

@@ -15,10 +15,15 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 
-/** Reads all of a shard from the disk and compares it with each of its CRCs: the head's, the granules', the whole one's. Called on the disk's threads. */
+/**
+ * Reads all of a shard from the disk and compares it with each of its CRCs: the head's, the granules', the whole one's. It reads past the page cache, which
+ * may still have what the disk has lost. Called on the disk's threads.
+ */
 final class WholeShardCheck {
-    /** Of a shard that is checked, read at once; more than any record's head. */
+    /** Of a large shard, read at once. */
     private static final int CHECK_BYTES = 4 * Crc.GRANULE_BYTES;
+    /** Holds the blocks of the longest record of a log. */
+    private static final int BUFFER_BYTES = DiskStore.LARGE_SHARD_BYTES + (32 << 10);
     /** More than a disk has threads that check. Nobody waits for one: time that a thread waits counts as its disk's, and a disk that hangs has its own. */
     private static final int CHECKS_AT_ONCE = 8;
 
@@ -28,7 +33,7 @@ final class WholeShardCheck {
     private final DiskHealth health;
     private final ErrorLog errors;
     private final BooleanSupplier present;
-    private final BufferPool checks = new BufferPool("checks of shards", CHECK_BYTES, CHECKS_AT_ONCE);
+    private final BufferPool checks = new BufferPool("checks of shards", BUFFER_BYTES, CHECKS_AT_ONCE);
 
     WholeShardCheck(StoreParts parts, BooleanSupplier present) {
         this.io = parts.io();
@@ -62,7 +67,7 @@ final class WholeShardCheck {
     private Optional<ShardLookup> read(ShardId shard, IndexEntry entry, ByteBuffer buffer) throws DiskIoException {
         SegmentReader.Head head;
         // Straight from the disk, never from the cache of heads: this is what is to be proven.
-        switch (segments.read(shard, entry, buffer.limit(SegmentReader.headLength(entry)))) {
+        switch (segments.readOnce(shard, entry, buffer)) {
             case SegmentReader.Result.Good(SegmentReader.Head good) -> head = good;
             case SegmentReader.Result.Bad(String what) -> {
                 return Optional.of(errors.corrupt(shard, entry, 0, what));
@@ -75,17 +80,16 @@ final class WholeShardCheck {
         String bad = "";
         for (long at = 0; at < entry.dataLength(); at += CHECK_BYTES) {
             int wanted = (int) Math.min(CHECK_BYTES, entry.dataLength() - at);
-            Optional<Integer> count = readData(shard, entry, at, buffer.clear().limit(wanted));
-            if (count.isEmpty()) {
+            Optional<ByteBuffer> piece = piece(shard, entry, at, wanted, buffer);
+            if (piece.isEmpty()) {
                 return Optional.empty();
             }
-            buffer.flip();
-            whole.update(buffer.duplicate());
-            if (count.get() < wanted) {
-                bad = "ends at " + (at + count.get()) + " of " + entry.dataLength();
+            whole.update(piece.get().duplicate());
+            if (piece.get().remaining() < wanted) {
+                bad = "ends at " + (at + piece.get().remaining()) + " of " + entry.dataLength();
                 break;
             }
-            int[] crcs = Crc.granules(shard, at, buffer);
+            int[] crcs = Crc.granules(shard, at, piece.get());
             int first = (int) (at / Crc.GRANULE_BYTES);
             for (int i = 0; i < crcs.length && bad.isEmpty(); i++) {
                 if (crcs[i] != head.granuleCrcs().get(first + i)) {
@@ -102,13 +106,15 @@ final class WholeShardCheck {
                 head.granuleCrcs(), actual));
     }
 
-    /** Bytes of the shard's data as they are; how many there were, or empty if the place is gone. */
-    private Optional<Integer> readData(ShardId shard, IndexEntry entry, long offset, ByteBuffer target) throws DiskIoException {
+    /** Bytes of the shard's data as they are, or empty if its file is gone. buffer: has the blocks of a small shard already. */
+    private Optional<ByteBuffer> piece(ShardId shard, IndexEntry entry, long offset, int length, ByteBuffer buffer) throws DiskIoException {
         if (entry.kind() == IndexEntry.Kind.SHARD) {
-            return segments.readRaw(entry, SegmentReader.headLength(entry) + offset, target);
+            long dataAt = entry.offset() - SegmentReader.blocksFrom(entry) + SegmentReader.headLength(entry);
+            return Optional.of(buffer.slice((int) (dataAt + offset), length));
         }
-        try (DiskFile file = io.open(layout.largeFile(shard, entry.fileNumber()), DiskIo.Mode.READ_ONCE)) {
-            return Optional.of(file.read(target, offset));
+        try (DiskFile file = io.open(layout.largeFile(shard, entry.fileNumber()), DiskIo.Mode.READ_DIRECT)) {
+            file.read(buffer.clear().limit(length), offset);
+            return Optional.of(buffer.flip());
         } catch (DiskIoException e) {
             if (e.kind() == DiskIoException.Kind.NOT_FOUND) {
                 return Optional.empty();

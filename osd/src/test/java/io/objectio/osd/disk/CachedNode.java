@@ -73,6 +73,11 @@ abstract sealed class CachedNode {
         /** What is not synced stays in the cache and never gets to the disk. */
         void dropUnsynced() { unsynced.clear(); }
 
+        /** What is synced; not to be changed. */
+        byte[] onDisk() { return durable; }
+
+        void rot(int offset) { durable[offset] ^= 1; }
+
         void plant(byte[] content) {
             cache = content.clone();
             durable = content.clone();

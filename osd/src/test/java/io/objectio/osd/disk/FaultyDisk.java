@@ -145,6 +145,11 @@ public final class FaultyDisk implements DiskIo {
         file(path, "plant").plant(content);
     }
 
+    /** Flips a bit of a synced file on the disk, while the cache keeps the good one. */
+    public synchronized void rotBeneathTheCache(Path path, int offset) throws DiskIoException {
+        file(path, "rot").rot(offset);
+    }
+
     public synchronized void assertNothingOpen() {
         if (!handles.isEmpty()) {
             throw new AssertionError("left open: " + handles.stream().map(handle -> handle.path.toString()).sorted().toList());
@@ -199,7 +204,7 @@ public final class FaultyDisk implements DiskIo {
             faults.enter(Call.READ, path);
             file = file(path, "open");
         }
-        Handle handle = new Handle(path, file, generation);
+        Handle handle = new Handle(path, file, generation, mode == Mode.READ_DIRECT);
         handles.add(handle);
         return handle;
     }
@@ -295,12 +300,14 @@ public final class FaultyDisk implements DiskIo {
         private final Path path;
         private final File file;
         private final int born;
+        private final boolean direct;
         private boolean holdsLock;
 
-        Handle(Path path, File file, int born) {
+        Handle(Path path, File file, int born, boolean direct) {
             this.path = path;
             this.file = file;
             this.born = born;
+            this.direct = direct;
         }
 
         private void alive(String operation) throws DiskIoException {
@@ -319,9 +326,11 @@ public final class FaultyDisk implements DiskIo {
                 alive("read");
                 reads++;
                 faults.enter(Call.READ, path);
-                int count = (int) Math.max(0, Math.min(target.remaining(), file.content().length - offset));
+                boolean pastTheCache = direct && offset % 4096 == 0 && target.alignmentOffset(target.position(), 4096) == 0;
+                byte[] content = pastTheCache ? file.onDisk() : file.content();
+                int count = Math.clamp(content.length - offset, 0, target.remaining());
                 faults.needGoodSectors(path, offset, count);
-                target.put(file.content(), (int) Math.min(offset, file.content().length), count);
+                target.put(content, (int) Math.min(offset, content.length), count);
                 return count;
             }
         }

@@ -104,7 +104,7 @@ class CachedReadsTest {
             }
             try {
                 Object result = method.invoke(io, arguments);
-                return result instanceof DiskFile file && arguments[1] == DiskIo.Mode.READ_ONCE ? counted(file) : result;
+                return result instanceof DiskFile file && arguments[1] == DiskIo.Mode.READ_DIRECT ? counted(file) : result;
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }
@@ -193,7 +193,7 @@ class CachedReadsTest {
         readsPastTheCache.set(0);
         opened.clear();
         ShardsRead read = store.readSmall(small).join();
-        assertThat(opened).containsOnly(DiskIo.Mode.READ_ONCE).hasSize(1);
+        assertThat(opened).containsOnly(DiskIo.Mode.READ_DIRECT).hasSize(1);
         assertThat(readsPastTheCache).as("those before 13, and those behind it").hasValue(2);
         for (int i = 0; i < small.size(); i++) {
             ShardsRead.Part part = read.parts().get(i).orElseThrow();
