@@ -33,6 +33,8 @@ final class Applier<R> implements AutoCloseable {
     private static final long MAX_GROUP_BYTES = 512 << 10;
     /** Ratis hands over without looking back; a replay of a long log must not fill the heap. */
     private static final int MAX_QUEUED = 1024;
+    /** Longer than the pause between two commands of one piece of work. */
+    private static final long IDLE_NANOS = Duration.ofMillis(500).toNanos();
 
     private sealed interface Item<R> {
         record Apply<R>(LogEntry entry, CompletableFuture<List<R>> answers) implements Item<R> {}
@@ -120,9 +122,12 @@ final class Applier<R> implements AutoCloseable {
                     action.run();
                 } else {
                     applyGroup(group);
+                    if (staysIdle()) {
+                        state.rest();
+                    }
                 }
             }
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (IOException | InterruptedException | RuntimeException | Error e) {
             faults.fault("applying the metadata log failed behind " + state.applied(), e);
             failAll(group, e);
         }
@@ -163,6 +168,21 @@ final class Applier<R> implements AutoCloseable {
             if (group.get(i) instanceof Item.Apply<R>(var _, CompletableFuture<List<R>> future)) {
                 future.complete(answers.get(i));
             }
+        }
+    }
+
+    /** Waits until there is something to do; true if it gave up. */
+    private boolean staysIdle() throws InterruptedException {
+        lock.lock();
+        try {
+            for (long left = IDLE_NANOS; queue.isEmpty() && !closing; left = changed.awaitNanos(left)) {
+                if (left <= 0) {
+                    return true;
+                }
+            }
+            return false;
+        } finally {
+            lock.unlock();
         }
     }
 

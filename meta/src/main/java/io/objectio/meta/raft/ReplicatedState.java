@@ -35,6 +35,9 @@ public interface ReplicatedState<R> extends AutoCloseable {
     /** Returns when all that was applied is on stable storage. */
     void flush() throws IOException;
 
+    /** No entry has followed the last one for a moment: time to tidy up. Changes nothing that can be read, and does not wait. */
+    default void rest() {}
+
     /** Writes a copy of the state as of {@link #applied} into the directory, which does not exist yet; hard links are welcome. */
     void checkpoint(Path directory) throws IOException;
 

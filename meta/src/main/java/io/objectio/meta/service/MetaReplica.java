@@ -142,6 +142,9 @@ public final class MetaReplica implements ReplicatedState<MutationAnswer> {
     }
 
     @Override
+    public void rest() { store.rest(); }
+
+    @Override
     public void checkpoint(Path directory) throws IOException { store.checkpoint(directory); }
 
     @Override

@@ -61,7 +61,7 @@ public final class RocksRowStore implements RowStore {
     private static final long FLUSH_ENTRIES = 1_000;
     /**
      * A cursor walks over deleted rows until they are compacted away, which in a quiet store is never: each heartbeat paid for all marks of a disk that had
-     * been swept. So many are flushed by the first commit that deletes nothing, and a file that has as many close together is compacted.
+     * been swept. So many are flushed at the first pause or commit that deletes nothing, and a file that has as many close together is compacted.
      */
     private static final int DELETED_IN_A_ROW = 4_000;
     private static final int OPEN_FILES = 512;
@@ -184,8 +184,18 @@ public final class RocksRowStore implements RowStore {
             throw failure("commit " + to, e);
         }
         applied = to;
-        if (to.index() - flushBegun >= FLUSH_ENTRIES || (deletedUnflushed >= DELETED_IN_A_ROW && deletedUnflushed == deletedBefore)) {
+        if (to.index() - flushBegun >= FLUSH_ENTRIES) {
             flush(to, false);
+        } else if (deletedUnflushed == deletedBefore) {
+            rest();
+        }
+    }
+
+    @Override
+    public void rest() {
+        checkOpen();
+        if (deletedUnflushed >= DELETED_IN_A_ROW) {
+            flush(applied, false);
         }
     }
 

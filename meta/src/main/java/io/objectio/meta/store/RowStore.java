@@ -36,6 +36,9 @@ public interface RowStore extends AutoCloseable {
     /** Brings everything committed to stable storage; then {@link #flushed()} equals {@link #applied()}. */
     Applied flush();
 
+    /** Commits pause: begins what makes reads cheaper and was put off for them. By the thread that commits. */
+    default void rest() {}
+
     /**
      * Writes a copy of the store as of now to a folder that must not exist yet (its parent must): what opens as a store of its own. Nothing is
      * synced in the folder; whoever gives it a name that counts does that.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,8 @@ class ApplierTest {
             }
             applier.start();
             assertThat(answers.getLast().get()).containsExactly((long) ENTRIES);
+            assertThat(state.rested).as("it rests behind the last group, and not before").succeedsWithin(Duration.ofSeconds(20))
+                    .isEqualTo(state.applied());
         }
         return groups;
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A state that keeps the commands themselves, in one file that is written at flush only: what was applied since is lost in a crash, as with a
@@ -45,6 +46,9 @@ final class TestState implements ReplicatedState<Long> {
             return state;
         }
     }
+
+    /** Where it stood when it was first told to rest. */
+    final CompletableFuture<LogPosition> rested = new CompletableFuture<>();
 
     private final Path directory;
     private final List<String> commands = new ArrayList<>();
@@ -89,6 +93,9 @@ final class TestState implements ReplicatedState<Long> {
 
     @Override
     public synchronized void flush() throws IOException { write(directory.resolve(FILE)); }
+
+    @Override
+    public void rest() { rested.complete(applied); }
 
     private void write(Path file) throws IOException {
         FieldWriter out = new FieldWriter().i64(applied.term()).i64(applied.index());

@@ -142,6 +142,16 @@ class RocksRowStoreTest extends RowStoreContract {
         }
     }
 
+    @Test
+    @DisplayName("R23: nor in a store that is only read, where no commit follows the sweep")
+    void forgetsDeletedRowsWhenCommitsPause() throws IOException {
+        try (RocksRowStore swept = swept(20_000)) {
+            swept.rest();
+
+            await().until(() -> deletedRowsPassed(swept, view -> view.any(Family.CONDEMNED, key("b"), key("c"))) == 0);
+        }
+    }
+
     /** So many rows that begin with b were flushed and then deleted. */
     private RocksRowStore swept(int count) throws IOException {
         RocksRowStore swept = RocksRowStore.open(folder.resolve("swept"), MEMORY);
