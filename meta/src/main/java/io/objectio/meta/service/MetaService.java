@@ -71,7 +71,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private final RepairDesk desk;
     private final OrphanSweep orphans;
     private final FreshReads reads;
-    /** For the pages of repair, which take milliseconds each: they take neither a thread nor a processor from a client's look-up. */
+    /** For the pages of repair and removal, which take milliseconds each: they take neither a thread nor a processor from a client's look-up. */
     private final FreshReads walks;
     private final ExecutorService work;
     private final RoundRest rest;
@@ -113,7 +113,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private OrphanSweep.Door door() {
         return new OrphanSweep.Door() {
             @Override
-            public <T> T view(Function<MetaReader, T> question) { return reads.view(question).join(); }
+            public <T> T view(Function<MetaReader, T> question) { return walks.view(question).join(); }
 
             @Override
             public MutationAnswer submit(Command command) { return metaLog.submit(command).join(); }
@@ -202,9 +202,9 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                     reader -> new MetaResponse.MapIs(cache.map(reader)), reader -> reader.mapEpoch().value());
             case MetaRequest.GetAccounts(var known, var waitMillis) -> held(Optional.of(known), waitMillis, accountWaiters, cache::accounts,
                     MetaReader::accountsVersion);
-            case MetaRequest.GetBucket _,MetaRequest.ListBuckets _,MetaRequest.Lookup _,MetaRequest.GetExtents _,MetaRequest.GetParts _,MetaRequest.ListObjects _,MetaRequest.GetUpload _,MetaRequest.ListParts _,MetaRequest.ListUploads _,MetaRequest.GetCondemned _ ->
+            case MetaRequest.GetBucket _,MetaRequest.ListBuckets _,MetaRequest.Lookup _,MetaRequest.GetExtents _,MetaRequest.GetParts _,MetaRequest.ListObjects _,MetaRequest.GetUpload _,MetaRequest.ListParts _,MetaRequest.ListUploads _ ->
                 read(reader -> reader.answer(request));
-            case MetaRequest.CompareInventory _,MetaRequest.ListRepairBlobs _,MetaRequest.GetRepairBlobs _ ->
+            case MetaRequest.CompareInventory _,MetaRequest.ListRepairBlobs _,MetaRequest.GetRepairBlobs _,MetaRequest.GetCondemned _ ->
                 walks.view(reader -> reader.answer(request)).exceptionally(failure -> MetaLog.failure(failure, false));
             case MetaRequest.ListSparse(var skip, var limit) -> read(reader -> new MetaResponse.SparseBlobs(
                     reader.sparse(metaLog.now().minus(config.removal().window()), skip, Math.clamp(limit, 1, MAX_SPARSE))));

@@ -179,7 +179,8 @@ public final class DiskStoreOpener {
                     new WorkPool("file-" + name, config.fileThreads(), WorkPool.UNBOUNDED, ticker),
                     WorkPool.background("mend-" + name, config.fileThreads(), WorkPool.UNBOUNDED, ticker), feeder, maker,
                     new WorkPool("care-" + name, 1, MAINTENANCE_QUEUE, ticker),
-                    new WorkPool("compact-" + name, 1, MAINTENANCE_QUEUE, ticker), new WorkPool("watch-" + name, 1, WATCH_QUEUE, ticker),
+                    WorkPool.background("compact-" + name, 1, MAINTENANCE_QUEUE, ticker),
+                    new WorkPool("watch-" + name, 1, WATCH_QUEUE, ticker),
                     reads, writes, method,
                     ways.computeIfAbsent(superblock.device(), _ -> new RightOfWay(ticker, processors::restNanos, LockSupport::parkNanos)));
             DiskIdentity identity = new DiskIdentity(current.disk(), current.cluster(), current.osd(), current.incarnation(),
