@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.objectio.common.lifecycle.ExitCode;
@@ -118,6 +119,7 @@ public final class OpsServer implements AutoCloseable {
                     Unpooled.copiedBuffer(body, StandardCharsets.UTF_8));
             response.headers().set(HttpHeaderNames.CONTENT_TYPE, type).set(HttpHeaderNames.CONTENT_LENGTH,
                     response.content().readableBytes());
+            HttpUtil.setKeepAlive(response, false);
             context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
         }
     }

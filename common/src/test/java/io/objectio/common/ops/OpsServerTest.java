@@ -42,6 +42,16 @@ class OpsServerTest {
         }
     }
 
+    /** Else a probe sends its next request into a connection that is closed. */
+    @Test
+    void saysThatItClosesTheConnection() throws Exception {
+        try (OpsServer server = OpsServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), new MetricsRegistry(),
+                List::of);
+                HttpClient client = HttpClient.newHttpClient()) {
+            assertThat(get(client, server, "/health").headers().firstValue("connection")).contains("close");
+        }
+    }
+
     private static HttpResponse<String> get(HttpClient client, OpsServer server, String path) throws Exception {
         URI uri = URI.create("http://127.0.0.1:" + server.address().getPort() + path);
         return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
