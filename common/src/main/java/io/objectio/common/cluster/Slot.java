@@ -43,7 +43,7 @@ public record Slot(DiskId current, Optional<DiskId> previous, Optional<BlobId> s
 
     /** Has the move passed this blob? */
     public boolean settled(BlobId blob) {
-        return settled.filter(cursor -> blob.compareTo(cursor) <= 0).isPresent();
+        return settled.isPresent() && blob.compareTo(settled.get()) <= 0;
     }
 
     /** The disk that has the blob's shard if no exception row says otherwise. */
@@ -58,6 +58,6 @@ public record Slot(DiskId current, Optional<DiskId> previous, Optional<BlobId> s
 
     /** Is it a place of this slot, now or before the move? */
     public boolean names(DiskId disk) {
-        return current.equals(disk) || previous.filter(disk::equals).isPresent();
+        return current.equals(disk) || (previous.isPresent() && previous.get().equals(disk));
     }
 }

@@ -22,7 +22,9 @@ final class ClusterCatalog {
     enum Counter {
         SESSION, BUCKET, COMMIT, PG, MAP_EPOCH, ACCOUNTS, LOSSES, CURSORS;
 
-        private byte[] key() { return Keys.utf8("counter/" + name().toLowerCase(Locale.ROOT)); }
+        private final String row = "counter/" + name().toLowerCase(Locale.ROOT);
+
+        private byte[] key() { return Keys.utf8(row); }
     }
 
     /** Cluster and generation. */

@@ -215,7 +215,8 @@ final class CondemnedCatalog {
         List<BlobId> rising = blobs.stream().sorted().toList();
         byte[] end = Keys.behind(Keys.blob(pg, rising.getLast()));
         try (RowCursor cursor = rows.cursor(Family.CONDEMNED, Keys.blob(pg, rising.getFirst()), end)) {
-            for (BlobId blob : rising) {
+            for (int i = 0; i < rising.size() && cursor.valid(); i++) {
+                BlobId blob = rising.get(i);
                 byte[] prefix = Keys.condemned(pg, blob, index, disk);
                 if (standsBefore(cursor, prefix)) {
                     cursor.next();

@@ -1,7 +1,6 @@
 package io.objectio.meta.state;
 
 import io.objectio.protocol.wire.FieldReader;
-import java.nio.ByteBuffer;
 
 /** Reads the fields of a row's key from a place on; the group takes the first two bytes. */
 final class KeyReader {
@@ -9,5 +8,5 @@ final class KeyReader {
 
     private KeyReader() {}
 
-    static FieldReader at(byte[] key, int offset) { return new FieldReader(ByteBuffer.wrap(key, offset, key.length - offset)); }
+    static FieldReader at(byte[] key, int offset) { return new FieldReader(key, offset); }
 }

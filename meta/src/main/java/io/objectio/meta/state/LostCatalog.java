@@ -89,6 +89,11 @@ final class LostCatalog {
                 && rows.get(Family.TASKS, key(shard, disk, incarnation)).filter(number -> RowFields.toLong(number) > seen).isPresent());
     }
 
+    /** Has who had seen so many losses seen all? Then {@link #lostSince} is false for every shard. */
+    static boolean allSeen(Rows rows, long seen) {
+        return seen >= last(rows) && seen >= forgotten(rows).number();
+    }
+
     /** Did any shard of a blob get lost somewhere that is still known? For the blob of a commit, which is new, one look says no. */
     static boolean any(Rows rows, PgId pg, BlobId blob) {
         Optional<BlobId> greatest = greatest(rows);

@@ -134,7 +134,8 @@ final class SlotMoves {
         byte[] from = command.from().map(blob -> Keys.next(Keys.blob(pg.id(), blob))).orElse(all);
         boolean excepted = BlobCatalog.anyException(rows, pg.id(), command.from(), command.to());
         Set<BlobId> marked = CondemnedCatalog.markedAmong(rows, pg.id(), command.placed(), command.slot(), command.target());
-        Advance advance = new Advance(command, pg, after, excepted, marked, SessionCatalog.oldestOpen(rows));
+        Advance advance = new Advance(command, pg, after, excepted, LostCatalog.allSeen(rows, command.lossesSeen()), marked,
+                SessionCatalog.oldestOpen(rows));
         int walked = 0;
         try (RowCursor cursor = rows.cursor(Family.BLOBS, from, Keys.next(Keys.blob(pg.id(), command.to())))) {
             for (; cursor.valid(); cursor.next()) {
@@ -152,8 +153,14 @@ final class SlotMoves {
         return new MutationAnswer.Done();
     }
 
-    /** excepted: whether any of the blobs that it passes has an exception; marked: those placed whose shard is condemned on the target. */
-    private record Advance(SlotAdvanced command, PgRow before, PgRow after, boolean excepted, Set<BlobId> marked,
+    /**
+     * What is looked up once for all blobs.
+     *
+     * @param excepted whether any of the blobs that it passes has an exception
+     * @param upToDate whether its sender had seen every loss
+     * @param marked   those placed whose shard is condemned on the target
+     */
+    private record Advance(SlotAdvanced command, PgRow before, PgRow after, boolean excepted, boolean upToDate, Set<BlobId> marked,
             Optional<SessionId> oldestOpen) {}
 
     /** The cursor goes over a blob. One that has an exception row keeps it; one that is not on the target gets one. */
@@ -168,8 +175,9 @@ final class SlotMoves {
         }
         ShardId shard = new ShardId(before.id(), blob, command.slot());
         Slots was = Slots.of(before, blob, exceptions);
-        if (placed && !LostCatalog.lostSince(rows, shard, command.target(), command.incarnation(), command.lossesSeen())
-                && !ShardHomes.holdsAnother(before, exceptions, shard, command.target())
+        boolean lost = !advance.upToDate()
+                && LostCatalog.lostSince(rows, shard, command.target(), command.incarnation(), command.lossesSeen());
+        if (placed && !lost && !ShardHomes.holdsAnother(before, exceptions, shard, command.target())
                 && (!advance.marked().contains(blob) || CondemnedCatalog.reclaimed(rows, shard, command.target(), advance.oldestOpen()))) {
             BlobCatalog.recount(rows, losses, before.id(), blob, record, was, Slots.of(after, blob, exceptions));
             return;

@@ -18,6 +18,7 @@ final class RocksCursor implements RowCursor {
     private final ReadOptions options;
     private final RocksIterator iterator;
     private final byte[] from;
+    private boolean valid;
 
     RocksCursor(RocksRowStore store, Family family, ReadOptions options, byte[] from, byte[] end) {
         this.store = store;
@@ -30,7 +31,7 @@ final class RocksCursor implements RowCursor {
     }
 
     @Override
-    public boolean valid() { return iterator.isValid(); }
+    public boolean valid() { return valid; }
 
     @Override
     public byte[] key() {
@@ -71,7 +72,8 @@ final class RocksCursor implements RowCursor {
     }
 
     private void check() {
-        if (!iterator.isValid()) {
+        valid = iterator.isValid();
+        if (!valid) {
             try {
                 iterator.status();
             } catch (RocksDBException e) {

@@ -76,9 +76,14 @@ final class SmallReads implements AutoCloseable {
 
     private static List<Call> calls(List<SmallBlob> blobs) {
         Map<Place, Call> calls = new LinkedHashMap<>();
-        for (SmallBlob blob : blobs) {
-            for (Place place : blob.sources()) {
-                calls.computeIfAbsent(place, source -> new Call(source, new ArrayList<>())).blobs().add(blob);
+        int first = 0;
+        for (int end = 1; end <= blobs.size(); end++) {
+            List<Place> sources = blobs.get(first).sources();
+            if (end == blobs.size() || !blobs.get(end).sources().equals(sources)) {
+                for (Place place : sources) {
+                    calls.computeIfAbsent(place, source -> new Call(source, new ArrayList<>())).blobs().addAll(blobs.subList(first, end));
+                }
+                first = end;
             }
         }
         return List.copyOf(calls.values());

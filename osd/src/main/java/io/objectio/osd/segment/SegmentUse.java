@@ -38,8 +38,12 @@ public final class SegmentUse {
 
     /** A shard's entry was replaced. */
     synchronized void changed(ShardId shard, Optional<IndexEntry> before, Optional<IndexEntry> after) {
-        before.filter(entry -> follows(shard, entry)).ifPresent(entry -> add(entry.segment(), -recordBytes(entry)));
-        after.filter(entry -> follows(shard, entry)).ifPresent(entry -> add(entry.segment(), recordBytes(entry)));
+        if (before.isPresent() && follows(shard, before.get())) {
+            add(before.get().segment(), -recordBytes(before.get()));
+        }
+        if (after.isPresent() && follows(shard, after.get())) {
+            add(after.get().segment(), recordBytes(after.get()));
+        }
     }
 
     private boolean follows(ShardId shard, IndexEntry entry) {

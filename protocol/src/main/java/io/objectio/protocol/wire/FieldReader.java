@@ -28,7 +28,12 @@ public final class FieldReader {
         this.in = in.slice();
     }
 
-    public FieldReader(byte[] in) { this(ByteBuffer.wrap(in)); }
+    public FieldReader(byte[] in) { this(in, 0); }
+
+    /** Reads from that offset to the end. */
+    public FieldReader(byte[] in, int offset) {
+        this.in = ByteBuffer.wrap(in, offset, in.length - offset);
+    }
 
     public int u8() { return need(1).get() & 0xff; }
 

@@ -34,9 +34,21 @@ public final class FieldWriter {
 
     public FieldWriter bool(boolean value) { return u8(value ? 1 : 0); }
 
-    public FieldWriter u16(int value) { return u8(value >>> 8).u8(value); }
+    public FieldWriter u16(int value) {
+        room(2);
+        bytes[length++] = (byte) (value >>> 8);
+        bytes[length++] = (byte) value;
+        return this;
+    }
 
-    public FieldWriter i32(int value) { return u16(value >>> 16).u16(value); }
+    public FieldWriter i32(int value) {
+        room(4);
+        bytes[length++] = (byte) (value >>> 24);
+        bytes[length++] = (byte) (value >>> 16);
+        bytes[length++] = (byte) (value >>> 8);
+        bytes[length++] = (byte) value;
+        return this;
+    }
 
     public FieldWriter i64(long value) { return i32((int) (value >>> 32)).i32((int) value); }
 

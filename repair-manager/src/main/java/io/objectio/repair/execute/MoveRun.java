@@ -150,7 +150,7 @@ final class MoveRun implements TaskRun {
                 .map(plan -> new SlotAdvance.Step(plan.blob().row().blob(), outcome(plan, index, made))).toList();
         Optional<SlotAdvance> found = SlotAdvance.over(steps);
         Optional<DiskRow> target = map.disk(slot.current());
-        steps.stream().flatMap(step -> step.outcome().stream()).forEach(this::remember);
+        steps.stream().map(SlotAdvance.Step::outcome).filter(Optional::isPresent).map(Optional::get).forEach(this::remember);
         boolean throughout = steps.isEmpty() || found.filter(advance -> advance.to().equals(steps.getLast().blob())).isPresent();
         if (target.isEmpty() || (found.isEmpty() && !steps.isEmpty())) {
             return false;
@@ -181,15 +181,20 @@ final class MoveRun implements TaskRun {
 
     /** Empty where the slot had nothing to do for the blob. */
     private static Optional<Outcome> outcome(BlobPlan plan, int index, Map<ShardId, Rebuilding.Made> made) {
-        Optional<Outcome> stuck = plan.stuck().stream().filter(one -> one.index() == index)
-                .map(one -> (Outcome) new Outcome.NotNow(one.why())).findFirst();
-        boolean targeted = plan.targets().stream()
-                .anyMatch(target -> target.place().index() == index && target.purpose() == Purpose.ADVANCE);
-        return targeted ? Optional.of(Placing.outcome(plan, index, made)) : stuck;
+        for (BlobPlan.Target target : plan.targets()) {
+            if (target.place().index() == index && target.purpose() == Purpose.ADVANCE) {
+                return Optional.of(Placing.outcome(plan, index, made));
+            }
+        }
+        return plan.stuck().stream().filter(one -> one.index() == index).<Outcome>map(one -> new Outcome.NotNow(one.why())).findFirst();
     }
 
     private static boolean whole(BlobPlan plan, Map<ShardId, Rebuilding.Made> made) {
-        return plan.stuck().isEmpty() && plan.targets().stream()
-                .allMatch(target -> Placing.outcome(plan, target.place().index(), made) instanceof Outcome.Durable);
+        for (BlobPlan.Target target : plan.targets()) {
+            if (!(Placing.outcome(plan, target.place().index(), made) instanceof Outcome.Durable)) {
+                return false;
+            }
+        }
+        return plan.stuck().isEmpty();
     }
 }

@@ -3,6 +3,7 @@ package io.objectio.repair.execute;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.id.ShardId;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.repair.plan.BlobPlan;
@@ -11,6 +12,7 @@ import io.objectio.repair.plan.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,10 +35,14 @@ final class Placing {
     static Set<ShardId> tell(MetaDoor meta, ClusterMap map, List<BlobPlan> plans, Map<ShardId, Rebuilding.Made> made,
             long lossesSeen)
             throws OutOfReachException, InterruptedException {
-        List<Mutation.ShardPlaced> placed = plans.stream().flatMap(plan -> plan.targets().stream()
-                .filter(target -> target.purpose() == Purpose.PLACE
-                        && outcome(plan, target.place().index(), made) instanceof Outcome.Durable)
-                .flatMap(target -> placed(map, plan, target, lossesSeen).stream())).toList();
+        List<Mutation.ShardPlaced> placed = new ArrayList<>();
+        for (BlobPlan plan : plans) {
+            for (BlobPlan.Target target : plan.targets()) {
+                if (target.purpose() == Purpose.PLACE && outcome(plan, target.place().index(), made) instanceof Outcome.Durable) {
+                    placed(map, plan, target, lossesSeen).ifPresent(placed::add);
+                }
+            }
+        }
         List<MutationAnswer> answers = meta.submitAll(List.copyOf(placed));
         Set<ShardId> taken = new HashSet<>();
         List<MutationAnswer> refused = new ArrayList<>();
@@ -54,7 +60,9 @@ final class Placing {
     }
 
     static void reportDamaged(MetaDoor meta, Collection<Rebuilding.Made> made) throws OutOfReachException, InterruptedException {
-        meta.report(made.stream().flatMap(one -> one.damaged().stream()).distinct().toList());
+        Set<Finding> damaged = new LinkedHashSet<>();
+        made.forEach(one -> damaged.addAll(one.damaged()));
+        meta.report(List.copyOf(damaged));
     }
 
     private static Optional<Mutation.ShardPlaced> placed(ClusterMap map, BlobPlan plan, BlobPlan.Target target, long lossesSeen) {

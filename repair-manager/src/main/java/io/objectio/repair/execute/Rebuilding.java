@@ -170,11 +170,9 @@ final class Rebuilding {
     private void taken(BlobPlan plan, RebuildResult result, CodingScheme scheme, Map<ShardId, Made> made) {
         figures.read(result.bytesRead());
         long length = shardLength(plan, scheme);
-        Map<Integer, TargetResult> byIndex = new HashMap<>();
-        result.targets().forEach(target -> byIndex.put(target.index(), target));
         for (BlobPlan.Target target : plan.targets()) {
             Place place = target.place();
-            TargetResult what = byIndex.get(place.index());
+            TargetResult what = resultOf(result, place.index()).orElse(null);
             Made one = switch (what) {
                 case null -> new Made(new Outcome.NotNow("the OSD said nothing of it"));
                 case TargetResult.Placed _ -> {
@@ -194,6 +192,15 @@ final class Rebuilding {
             }
             made.put(key(plan, place.index()), one);
         }
+    }
+
+    private static Optional<TargetResult> resultOf(RebuildResult result, int index) {
+        for (TargetResult target : result.targets()) {
+            if (target.index() == index) {
+                return Optional.of(target);
+            }
+        }
+        return Optional.empty();
     }
 
     private static List<Finding> damaged(RebuildResult result) {

@@ -1,8 +1,11 @@
 package io.objectio.repair.plan;
 
+import io.objectio.common.id.CodingScheme;
+import io.objectio.protocol.meta.MetaResponse.BlobRow;
 import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.osd.RebuildBlob;
 import io.objectio.protocol.osd.RebuildBlob.Place;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -38,9 +41,12 @@ public record BlobPlan(RepairBlob blob, List<Place> sources, boolean away, List<
     public record Stuck(int index, String why) {}
 
     /** What the OSD of the first target is asked. */
-    public RebuildBlob request(io.objectio.common.id.CodingScheme scheme) {
-        return new RebuildBlob(blob.row().pg(), blob.row().blob(), blob.row().length(), blob.row().pgEpoch(), blob.row().shardCrcs(),
-                scheme,
-                sources, targets.stream().map(Target::place).toList());
+    public RebuildBlob request(CodingScheme scheme) {
+        List<Place> places = new ArrayList<>(targets.size());
+        for (Target target : targets) {
+            places.add(target.place());
+        }
+        BlobRow row = blob.row();
+        return new RebuildBlob(row.pg(), row.blob(), row.length(), row.pgEpoch(), row.shardCrcs(), scheme, sources, places);
     }
 }

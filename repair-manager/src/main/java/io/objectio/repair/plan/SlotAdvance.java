@@ -31,7 +31,7 @@ public record SlotAdvance(BlobId to, List<BlobId> placed) {
     public static Optional<SlotAdvance> over(List<Step> steps) {
         int lastDurable = -1;
         for (int i = 0; i < steps.size(); i++) {
-            if (steps.get(i).outcome().filter(Outcome.Durable.class::isInstance).isPresent()) {
+            if (steps.get(i).outcome().orElse(null) instanceof Outcome.Durable) {
                 lastDurable = i;
             }
         }
@@ -39,12 +39,11 @@ public record SlotAdvance(BlobId to, List<BlobId> placed) {
         Optional<BlobId> to = Optional.empty();
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
-            boolean rebuiltLater = i < lastDurable;
-            boolean passes = step.outcome().map(outcome -> switch (outcome) {
+            boolean passes = step.outcome().isEmpty() || switch (step.outcome().get()) {
                 case Outcome.Durable() -> placed.add(step.blob());
-                case Outcome.Unrepairable(var _, var passing) -> !passing || rebuiltLater;
+                case Outcome.Unrepairable(var _, var passing) -> !passing || i < lastDurable;
                 case Outcome.NotNow(var _) -> false;
-            }).orElse(true);
+            };
             if (!passes) {
                 break;
             }
