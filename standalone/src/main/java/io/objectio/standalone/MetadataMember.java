@@ -5,6 +5,7 @@ import io.objectio.common.lifecycle.FaultHandler;
 import io.objectio.common.lifecycle.HaltingFaultHandler;
 import io.objectio.common.lifecycle.Resources;
 import io.objectio.common.lifecycle.StartRefused;
+import io.objectio.common.lifecycle.UsualPriority;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Scheduler;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,7 +123,7 @@ final class MetadataMember {
             made.start();
             resources.add("metadata node", made);
             ExecutorService executor = resources.add(node + " executor",
-                    Executors.newSingleThreadExecutor(Thread.ofPlatform().name(node + "-rpc").factory()));
+                    UsualPriority.singleThread(node + "-rpc"));
             resources.add(node + " server", around.network().serve(node.name(), made.handler(), executor, MAX_CONCURRENT));
             running = Optional.of(new Running(made, resources, folderKey()));
             started = true;

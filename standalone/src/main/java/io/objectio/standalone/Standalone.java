@@ -11,6 +11,7 @@ import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.Resources;
 import io.objectio.common.lifecycle.StartRefused;
+import io.objectio.common.lifecycle.UsualPriority;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.common.ops.OpsServer;
 import io.objectio.common.time.Clock;
@@ -42,7 +43,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -158,7 +158,7 @@ final class Standalone implements DaemonProcess.Service {
                             new OsdNode.Orders(directory, Optional.of(memory.switches()))));
             // One thread hands the cells of an OSD over in the order in which they were sent; the disks have their own.
             ExecutorService order = resources.add(name + " executor",
-                    Executors.newSingleThreadExecutor(Thread.ofPlatform().name(name + "-rpc").factory()));
+                    UsualPriority.singleThread(name + "-rpc"));
             resources.add(name + " server", network.serve(name, osd.handler(), order, MAX_CONCURRENT));
             osds.add(osd);
         }

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.StringTokenizer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -43,5 +45,15 @@ class LowPriorityTest {
 
         assertThat(niceOf(low)).isGreaterThanOrEqualTo(10);
         assertThat(nice()).isEqualTo(before);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @DisplayName("R23: a thread that serves clients keeps its priority where repair is the first to give it work")
+    void isNotPassedOnToWhoServesClients() throws Exception {
+        try (ExecutorService serving = UsualPriority.singleThread("serving");
+                ExecutorService repair = Executors.newSingleThreadExecutor(LowPriority.threads("low-"))) {
+            assertThat(repair.submit(() -> serving.submit(LowPriorityTest::nice).get()).get()).isEqualTo(nice());
+        }
     }
 }
