@@ -11,7 +11,6 @@ import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.disk.SuperblockStore;
-import io.objectio.osd.report.ComparisonNote;
 import io.objectio.osd.service.Disks;
 import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStore;
@@ -165,7 +164,6 @@ final class OsdDisks implements Disks, AutoCloseable {
     void compared(DiskStore store) {
         slots.stream().filter(slot -> slot.store().filter(store::equals).isPresent()).forEach(DiskSlot::compared);
         store.compared();
-        ComparisonNote.done(store);
     }
 
     private void beside(DiskSlot slot, Runnable work) {
@@ -223,18 +221,14 @@ final class OsdDisks implements Disks, AutoCloseable {
         if (before == DiskState.FAILED && !isNew) {
             slot.toCompare();
         }
-        boolean unfinished = ComparisonNote.isDue(store);
+        Optional<String> doubt = back ? Optional.of("it is back") : store.replayStatus().doubt();
         String cause = slot.cause();
         if (slot.isHeld()) {
             store.hold(DiskState.FAILED, "it failed, or is another copy; " + DiskCondition.COMPARING);
-        } else if (store.replayStatus().needsComparison()) {
-            store.hold(DiskState.SUSPECT, "its log was cut or damaged at the start; " + DiskCondition.COMPARING);
-        } else if (back) {
-            store.hold(DiskState.SUSPECT, "it is back; " + DiskCondition.COMPARING);
-        } else if (unfinished) {
-            store.hold(DiskState.SUSPECT, "its OSD ended before it was compared; " + DiskCondition.COMPARING);
+        } else {
+            doubt.ifPresent(why -> store.hold(DiskState.SUSPECT, why + "; " + DiskCondition.COMPARING));
         }
-        boolean compare = slot.isHeld() || store.replayStatus().needsComparison() || back || unfinished;
+        boolean compare = slot.isHeld() || doubt.isPresent();
         synchronized (taking) {
             Optional<String> wrong = wrong(slot, store.identity());
             if (wrong.isPresent()) {

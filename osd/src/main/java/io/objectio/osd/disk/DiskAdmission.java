@@ -18,9 +18,9 @@ import java.util.function.Predicate;
  * what lies at the path is not known here. Blocking; one call at a time for a path.
  */
 public final class DiskAdmission {
-    /** All that a disk of ours has in its directory; the superblocks come first. */
+    /** All that a disk of ours has in its directory; the superblocks come first. Only earlier builds wrote compare.note. */
     private static final List<String> FILES = List.of(SuperblockStore.FILE_A, SuperblockStore.FILE_B, SuperblockStore.FILE_NEW,
-            DiskProbe.FILE, "scrub.note", "scrub.note.new", "compare.note", "compare.note.new");
+            DiskProbe.FILE, "scrub.note", "scrub.note.new", "close.note", "close.note.new", "compare.note", "compare.note.new");
     private static final List<String> DIRECTORIES = List.of("index", "large", "log", "quarantine", "lost+found");
 
     private final DiskIo io;

@@ -141,7 +141,6 @@ public final class MetaReporter implements AutoCloseable {
      * until then a commit may name what another copy of the disk had.
      */
     public void compare(DiskStore store) {
-        ComparisonNote.due(store);
         synchronized (this) {
             if (state != State.REGISTERED) {
                 toCompare.add(store);

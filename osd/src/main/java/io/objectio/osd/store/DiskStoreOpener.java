@@ -171,7 +171,8 @@ public final class DiskStoreOpener {
                     ? LargeFiles.Swept.NOTHING
                     : new LargeFiles(io, layout, table).sweep(replay.damage().isEmpty());
             ReplayStatus status = new ReplayStatus(replay.recordsReplayed(), replay.tornBytesCut(), replay.damage(),
-                    fresh && replay.recordsReplayed() > 0, swept.removed(), swept.kept());
+                    fresh && replay.recordsReplayed() > 0, swept.removed(), swept.kept(),
+                    CloseNote.matches(new DiskNotes(io, root), current.mountCount(), shardLog));
             StoreParts parts = new StoreParts(timed, layout, superblock, index, shardLog, health, ticker, space, memory,
                     new ErrorLog(current.disk().toString()),
                     new WorkPool("read-" + name, config.readThreads(), config.maxQueuedReads(), ticker),

@@ -36,11 +36,14 @@ final class LogDiskStore implements DiskStore {
     private final ShardWrites writes;
     private final CompactionRunner compaction;
     private final StoreUpkeep upkeep;
+    /** The start left a doubt that no comparison has ended. */
+    private volatile boolean inDoubt;
 
     LogDiskStore(StoreParts parts, DiskStoreConfig config, DiskIdentity identity, ReplayStatus replayStatus, long firstFileNumber) {
         this.parts = parts;
         this.identity = identity;
         this.replayStatus = replayStatus;
+        this.inDoubt = replayStatus.doubt().isPresent();
         this.gate = new StoreGate(parts.health());
         this.compaction = new CompactionRunner(identity.disk().toString(), parts.log(), parts.health(), parts.compaction(),
                 config.compactionBytesPerSecond(), parts.ticker());
@@ -190,7 +193,10 @@ final class LogDiskStore implements DiskStore {
     public void hold(DiskState shown, String why) { parts.health().hold(shown, why); }
 
     @Override
-    public void compared() { parts.health().report(DiskEvent.COMPARED, "its inventory was compared with what meta has"); }
+    public void compared() {
+        inDoubt = false;
+        parts.health().report(DiskEvent.COMPARED, "its inventory was compared with what meta has");
+    }
 
     @Override
     public List<SegmentFigures> segments() { return compaction.figures(); }
@@ -237,6 +243,9 @@ final class LogDiskStore implements DiskStore {
         try {
             if (gate.state() != DiskState.FAILED && gate.state() != DiskState.AWAY) {
                 parts.log().checkpoint();
+                if (!inDoubt && parts.health().condition().held().isEmpty()) {
+                    CloseNote.write(parts);
+                }
             }
         } catch (IndexException e) {
             log.error("no checkpoint at close disk={} path={}: the next start replays more", identity.disk(), identity.path(), e);

@@ -2,6 +2,7 @@ package io.objectio.osd.store;
 
 import io.objectio.osd.segment.LogDamage;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a start did.
@@ -12,13 +13,20 @@ import java.util.List;
  * @param indexRebuilt    the index could not be used and was made anew from the whole log
  * @param orphansRemoved  large files without completion, unlinked
  * @param orphansKept     the same, moved to quarantine/ because the log is damaged
+ * @param asItWasClosed   it was closed in order and has what it had then, see {@link CloseNote}
  */
 public record ReplayStatus(long recordsReplayed, long tornBytesCut, List<LogDamage> damage, boolean indexRebuilt, int orphansRemoved,
-        int orphansKept) {
+        int orphansKept, boolean asItWasClosed) {
     public ReplayStatus { damage = List.copyOf(damage); }
 
-    /** Whether meta must be asked which shards this disk lacks before it counts as HEALTHY. */
-    public boolean needsComparison() {
-        return tornBytesCut > 0 || indexRebuilt || !damage.isEmpty();
+    /** Why meta must be asked which shards this disk lacks before it counts as HEALTHY, for people; empty if it need not. */
+    public Optional<String> doubt() {
+        if (tornBytesCut > 0 || !damage.isEmpty()) {
+            return Optional.of("its log was cut or damaged at the start");
+        }
+        if (!asItWasClosed) {
+            return Optional.of("it was not closed in order, or has changed since");
+        }
+        return indexRebuilt ? Optional.of("its index was made anew") : Optional.empty();
     }
 }

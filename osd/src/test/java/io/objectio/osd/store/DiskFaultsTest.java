@@ -128,7 +128,7 @@ class DiskFaultsTest extends FaultyStoreFixture {
         assertThatThrownBy(() -> opener.open(root, CLUSTER, CONFIG, (_, _, _) -> {})).isInstanceOfSatisfying(DiskRefused.class,
                 refused -> assertThat(refused.reason()).isEqualTo(DiskRefused.Reason.IO_ERROR));
         try (DiskStore again = opener.open(root, CLUSTER, CONFIG, (_, _, _) -> {})) {
-            assertThat(again.replayStatus().needsComparison()).isTrue();
+            assertThat(again.replayStatus().doubt()).isPresent();
             assertThat(verify(again, 1)).isInstanceOf(ShardVerification.Absent.class);
             assertThat(verify(again, 2)).isInstanceOf(ShardVerification.Intact.class);
             assertThat(verify(again, 3)).isInstanceOf(ShardVerification.Intact.class);
