@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * running  closing                      closed   cursor noted; goes on at the next start
  * </pre>
  *
- * <p>Damage is believed when it is read twice, an I/O error at once. What is in quarantine is told again, in case meta has not heard, and not
- * counted again. The cursor is noted every few seconds: what was checked after the last note is checked again.
+ * <p>Damage is believed when it is read twice, an I/O error at once. What is in quarantine or has lost its file counts as damaged, too.
+ * The cursor is noted every few seconds: what was checked after the last note is checked again.
  * Threads: any; the pass has its own virtual thread.
  */
 final class DiskScrub {
@@ -254,8 +254,7 @@ final class DiskScrub {
     /** Whether it is damaged; empty if that cannot be said now. */
     private Optional<Boolean> check(ShardEntry entry) throws InterruptedException, ExecutionException {
         if (entry.lost()) {
-            around.findings().damaged(store, List.of(entry.shard()));
-            return Optional.of(false);
+            return Optional.of(found(entry.shard(), "its file is gone, or it is in quarantine"));
         }
         ShardVerification result = verify(entry.shard());
         if (result instanceof ShardVerification.Corrupt) {

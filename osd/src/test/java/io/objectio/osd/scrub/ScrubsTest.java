@@ -270,7 +270,7 @@ class ScrubsTest {
     }
 
     @Test
-    @DisplayName("What is damaged is counted and told; what was set aside before is told again, in case meta has not heard, and not counted again")
+    @DisplayName("S62: what is damaged is counted and told, and so is what the inventory has as lost")
     void reportsWhatIsInQuarantineAndWhatIsDamaged() throws Exception {
         MemoryStore store = memoryStore();
         for (int i = 0; i < 10; i++) {
@@ -281,7 +281,7 @@ class ScrubsTest {
         Scrubs scrubs = scrubs(store, 1 << 20);
         order(scrubs, store, ScrubOrder.STATUS);
         order(scrubs, store, ScrubOrder.START);
-        assertThat(awaitEnd(scrubs, store).damaged()).isEqualTo(1);
+        assertThat(awaitEnd(scrubs, store).damaged()).isEqualTo(2);
         assertThat(found).containsExactlyInAnyOrder(Shards.id(3), Shards.id(5));
         scrubs.close();
     }
