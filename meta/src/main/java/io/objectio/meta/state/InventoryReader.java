@@ -3,7 +3,6 @@ package io.objectio.meta.state;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
-import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowCursor;
@@ -62,6 +61,8 @@ final class InventoryReader {
     /** All blobs of a group that has the disk in a slot; of another only those with exceptions, which may name it. */
     private Optional<ShardId> walk(PgRow pg, Family family) {
         byte[] prefix = Keys.pg(pg.id());
+        // One look in place of one for each blob.
+        boolean excepted = rows.any(Family.EXCEPTIONS, prefix, Keys.behind(prefix));
         try (RowCursor cursor = rows.cursor(family, prefix, Keys.behind(prefix))) {
             asked.after().filter(after -> after.pg().equals(pg.id())).ifPresent(after -> cursor.seek(Keys.blob(pg.id(), after.blob())));
             for (; cursor.valid(); cursor.next()) {
@@ -79,26 +80,25 @@ final class InventoryReader {
                 }
                 last = Optional.of(end);
                 read++;
-                compare(pg, blob);
+                compare(pg, blob, excepted ? BlobCatalog.exceptions(rows, pg.id(), blob) : List.of());
             }
         }
         return Optional.empty();
     }
 
-    private void compare(PgRow pg, BlobId blob) {
-        PgId id = pg.id();
-        if (BlobCatalog.find(rows, id, blob).filter(record -> record.life() != BlobRecord.Life.CONDEMNED).isEmpty()) {
-            return;
-        }
-        List<ShardException> exceptions = BlobCatalog.exceptions(rows, id, blob);
+    private void compare(PgRow pg, BlobId blob, List<ShardException> exceptions) {
         for (int index = 0; index < pg.slots().size(); index++) {
-            ShardId shard = new ShardId(id, blob, index);
+            ShardId shard = new ShardId(pg.id(), blob, index);
             boolean inRange = asked.after().filter(after -> shard.compareTo(after) <= 0).isEmpty()
                     && asked.upTo().filter(upTo -> shard.compareTo(upTo) > 0).isEmpty();
-            if (inRange && expected(pg, blob, exceptions, index) && !present.contains(shard)) {
+            if (inRange && expected(pg, blob, exceptions, index) && !present.contains(shard) && isKept(shard)) {
                 missing.add(shard);
             }
         }
+    }
+
+    private boolean isKept(ShardId shard) {
+        return BlobCatalog.find(rows, shard.pg(), shard.blob()).filter(record -> record.life() != BlobRecord.Life.CONDEMNED).isPresent();
     }
 
     /** Is the shard on the disk, by the rows? What has been brought to a slot's next disk is on the one before as well, which may get the slot back. */
