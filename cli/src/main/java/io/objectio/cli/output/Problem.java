@@ -7,6 +7,7 @@ import io.objectio.protocol.admin.AdminResponse.ClusterStatus;
 import io.objectio.protocol.admin.AdminResponse.Disk;
 import io.objectio.protocol.admin.AdminResponse.Member;
 import io.objectio.protocol.admin.AdminResponse.Osd;
+import io.objectio.protocol.meta.DiskReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +94,10 @@ record Problem(boolean urgent, String what, String next) {
     private static Optional<Problem> disk(Disk disk) {
         String which = "Disk " + disk.path() + " of " + disk.osd() + " is " + disk.state()
                 + (disk.errorText().isEmpty() ? "" : " (" + disk.errorText() + ")");
+        if (disk.errorText().equals(DiskReport.COMPARING)) {
+            return Optional.of(new Problem(false, which + ": the shards that it lacks are being counted.",
+                    "wait; it becomes HEALTHY by itself: objectio-cli osd disk-status"));
+        }
         return switch (disk.state()) {
             case HEALTHY, DRAINING -> Optional.empty();
             case SUSPECT -> Optional.of(new Problem(false, which + ": it is used and watched.", "look at its kernel messages: dmesg"));

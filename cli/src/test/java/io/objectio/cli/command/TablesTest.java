@@ -9,6 +9,7 @@ import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.admin.AdminResponse.Disk;
 import io.objectio.protocol.admin.AdminResponse.ShardHealth;
 import io.objectio.protocol.admin.AdminResponse.VerifiedShard;
 import io.objectio.protocol.meta.Account;
@@ -337,6 +338,16 @@ class TablesTest {
                 "Objects are written with five of their six shards: 5 disks take shards").doesNotContain("/d5", "/d6");
         assertThat(console.ask("cluster", "status", "-o", "json")).isEqualTo(8);
         assertThat(console.out).contains("\"health\" : \"DEGRADED\"", "\"next\" : \"start it again (systemctl start objectio-osd@osd3)");
+    }
+
+    @Test
+    void clusterStatusDoesNotAskToReplaceADiskThatIsBeingCompared() {
+        status(cluster(allUp(), eightDisks(DiskState.FAILED).stream()
+                .map(disk -> new Disk(disk.id(), disk.osd(), disk.path(), disk.state(), disk.usedBytes(),
+                        disk.capacityBytes(), disk.objects(), 0, disk.errorText().replace("I/O error", "comparing"), disk.pace()))
+                .toList(), true, List.of(1500L, 0L, 0L), 0));
+
+        assertThat(console.out).contains("/d8 of osd4 is FAILED (comparing)", "becomes HEALTHY by itself").doesNotContain("replace it");
     }
 
     @Test

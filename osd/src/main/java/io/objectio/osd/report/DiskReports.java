@@ -54,8 +54,8 @@ public final class DiskReports {
         return switch (state) {
             case FAILED -> cause.startsWith(BY_ORDER)
                     ? cause.substring(BY_ORDER.length())
-                    : cause.endsWith(DiskCondition.COMPARING) ? "comparing" : "I/O error";
-            case SUSPECT -> cause.endsWith(DiskCondition.COMPARING) ? "comparing" : cause.startsWith(SLOW) ? "slow" : "I/O error";
+                    : cause.endsWith(DiskCondition.COMPARING) ? DiskReport.COMPARING : "I/O error";
+            case SUSPECT -> cause.endsWith(DiskCondition.COMPARING) ? DiskReport.COMPARING : cause.startsWith(SLOW) ? "slow" : "I/O error";
             case AWAY -> cause.startsWith(BY_ORDER) ? cause.substring(BY_ORDER.length()) : "not there";
             case FULL -> "full";
             case HEALTHY, DRAINING -> "";

@@ -16,6 +16,9 @@ import java.util.Optional;
  */
 public record DiskReport(DiskId disk, String path, Incarnation incarnation, DiskState state, long capacityBytes, long usedBytes,
         long freeBytes, long shards, long errors, String errorText, Optional<DiskMount> mount, DiskPace pace) {
+    /** The errorText of a disk that is SUSPECT or FAILED only until its inventory was compared. */
+    public static final String COMPARING = "comparing";
+
     /** Of one that is not open. */
     public DiskReport(DiskId disk, String path, Incarnation incarnation, DiskState state, long capacityBytes, long usedBytes,
             long freeBytes, long shards, long errors, String errorText) {
