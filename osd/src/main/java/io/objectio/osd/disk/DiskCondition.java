@@ -14,6 +14,7 @@ import java.util.Optional;
  * READ_ERROR        counted; suspect; too many in an hour: failed    one bad sector is not a bad disk
  * WRITE_ERROR       failed                                            after a failed write or sync nothing is known of the bytes; a segment that was removed
  * SUPERBLOCK_ERROR  failed                                            a disk that cannot say who it is
+ * INDEX_DAMAGED     failed                                            only its next opening can make the index anew
  * HUNG              failed                                            an I/O past its deadline
  * FAILED_BY_ORDER   failed                                            an operator or a test
  * VANISHED          away                                              the path leads nowhere or elsewhere
@@ -60,7 +61,8 @@ public record DiskCondition(boolean failed, boolean away, boolean full, boolean 
     public DiskCondition after(DiskEvent event, String what, long nanos, int mostReadErrors) {
         DiskCondition next = switch (event) {
             case READ_ERROR -> readError(nanos, mostReadErrors);
-            case WRITE_ERROR, SUPERBLOCK_ERROR, HUNG, FAILED_BY_ORDER -> new DiskCondition(true, away, full, slow, held, readErrors, cause);
+            case WRITE_ERROR, SUPERBLOCK_ERROR, INDEX_DAMAGED, HUNG, FAILED_BY_ORDER ->
+                new DiskCondition(true, away, full, slow, held, readErrors, cause);
             case VANISHED -> new DiskCondition(failed, true, full, slow, held, readErrors, cause);
             case RETURNED -> new DiskCondition(failed, false, full, slow, away ? held.or(() -> Optional.of(DiskState.SUSPECT)) : held,
                     readErrors, cause);

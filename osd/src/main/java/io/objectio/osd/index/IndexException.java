@@ -18,8 +18,17 @@ public final class IndexException extends Exception {
                 && failure.getStatus().getSubCode() == Status.SubCode.NoSpace;
     }
 
-    /** What the disk's health is told: SPACE_LOW, or what the failure is otherwise. */
+    /** Whether its files do not match their checksums: that stays until it is made anew. */
+    public boolean damaged() {
+        return getCause() instanceof RocksDBException failure && failure.getStatus() != null
+                && failure.getStatus().getCode() == Status.Code.Corruption;
+    }
+
+    /** What the disk's health is told: SPACE_LOW, INDEX_DAMAGED, or what the failure is otherwise. */
     public DiskEvent event(DiskEvent otherwise) {
+        if (damaged()) {
+            return DiskEvent.INDEX_DAMAGED;
+        }
         return noSpace() ? DiskEvent.SPACE_LOW : otherwise;
     }
 }

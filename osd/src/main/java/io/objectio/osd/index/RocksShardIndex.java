@@ -52,6 +52,7 @@ public final class RocksShardIndex implements ShardIndex {
     private final FlushOptions flushOptions = own(new FlushOptions().setWaitForFlush(true));
     private volatile ReplayPosition position;
     private volatile IndexTotals totals;
+    private volatile Optional<IndexException> damage = Optional.empty();
 
     public RocksShardIndex(Path directory, IndexMemory memory) throws IndexException {
         this.directory = directory;
@@ -193,8 +194,15 @@ public final class RocksShardIndex implements ShardIndex {
         }
     }
 
+    @Override
+    public Optional<IndexException> damage() { return damage; }
+
     private IndexException failed(String what, Exception cause) {
-        return new IndexException("index " + directory + " could not be " + what + ": " + cause.getMessage(), cause);
+        IndexException failure = new IndexException("index " + directory + " could not be " + what + ": " + cause.getMessage(), cause);
+        if (failure.damaged()) {
+            damage = Optional.of(failure);
+        }
+        return failure;
     }
 
     @Override

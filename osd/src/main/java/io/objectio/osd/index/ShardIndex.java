@@ -47,6 +47,9 @@ public interface ShardIndex extends AutoCloseable {
     /** Rows with ids greater than after, in order, at most limit. */
     List<Map.Entry<ShardId, IndexEntry>> list(Optional<ShardId> after, int limit) throws IndexException;
 
+    /** The last failure that showed it {@link IndexException#damaged}; may be asked after {@link #close}, too. */
+    Optional<IndexException> damage();
+
     @Override
     void close();
 }

@@ -53,7 +53,7 @@ public final class DiskStoreOpener {
     private static final int MAINTENANCE_QUEUE = 64;
 
     private final DiskIo io;
-    private final ShardIndex.Opener indexes;
+    private final IndexOpener indexes;
     private final Clock clock;
     private final Ticker ticker;
     private final RandomSource random;
@@ -68,7 +68,7 @@ public final class DiskStoreOpener {
     public DiskStoreOpener(DiskIo io, ShardIndex.Opener indexes, Clock clock, Ticker ticker, RandomSource random, ReadMemory memory,
             SpaceLedger ledger) {
         this.io = io;
-        this.indexes = indexes;
+        this.indexes = new IndexOpener(io, indexes, clock);
         this.clock = clock;
         this.ticker = ticker;
         this.random = random;
@@ -95,6 +95,18 @@ public final class DiskStoreOpener {
      * @throws DiskRefused why it cannot be; ABSENT is an AWAY disk, SUPERBLOCK_LOST and IO_ERROR a FAILED one; nothing is left open
      */
     public DiskStore open(Path root, ClusterId cluster, DiskStoreConfig config, DiskHealth.Listener listener) throws DiskRefused {
+        try {
+            return openOnce(root, cluster, config, listener);
+        } catch (DiskRefused e) {
+            if (e.getCause() instanceof IndexException failure && failure.damaged()) {
+                // Known now, so this time it is made anew.
+                return openOnce(root, cluster, config, listener);
+            }
+            throw e;
+        }
+    }
+
+    private DiskStore openOnce(Path root, ClusterId cluster, DiskStoreConfig config, DiskHealth.Listener listener) throws DiskRefused {
         try {
             SuperblockStore superblock = SuperblockStore.open(io, root);
             try {
@@ -146,7 +158,7 @@ public final class DiskStoreOpener {
         boolean readOnly = superblock.alarm().isPresent();
         WorkPool feeder = new WorkPool("feed-" + name, 1, WorkPool.UNBOUNDED, ticker);
         WorkPool maker = new WorkPool("make-" + name, 1, WorkPool.UNBOUNDED, ticker);
-        ShardIndex index = openIndex(root, layout, current.disk(), readOnly);
+        ShardIndex index = indexes.open(layout, current.disk(), readOnly);
         Optional<SegmentSet> segments = Optional.empty();
         Optional<ShardLog> opened = Optional.empty();
         boolean whole = false;
@@ -222,40 +234,6 @@ public final class DiskStoreOpener {
         maker.close();
         feeder.close();
         index.close();
-    }
-
-    /** An index that cannot be opened or is another disk's is moved aside and made again from the log, which has everything; one that only lacks space waits for it. */
-    private ShardIndex openIndex(Path root, DiskLayout layout, DiskId disk, boolean readOnly) throws DiskRefused, DiskIoException {
-        try {
-            return claimed(layout, disk);
-        } catch (IndexException e) {
-            if (readOnly || e.noSpace()) {
-                throw new DiskRefused(Reason.IO_ERROR,
-                        "disk " + root + (readOnly ? " is read-only" : " is full") + " and its index does not open: " + e.getMessage(), e);
-            }
-            Path aside = layout.quarantine().resolve(DiskLayout.INDEX_ASIDE + clock.millis());
-            log.error("index unusable, made again from the log path={} movedTo={}", root, aside, e);
-            io.rename(layout.index(), aside);
-            io.createDirectories(layout.index());
-            io.syncDirectory(layout.quarantine());
-            io.syncDirectory(root);
-        }
-        try {
-            return claimed(layout, disk);
-        } catch (IndexException e) {
-            throw new DiskRefused(Reason.IO_ERROR, "disk " + root + ": " + e.getMessage(), e);
-        }
-    }
-
-    private ShardIndex claimed(DiskLayout layout, DiskId disk) throws IndexException {
-        ShardIndex index = indexes.open(layout.index());
-        try {
-            index.claim(disk);
-            return index;
-        } catch (IndexException e) {
-            index.close();
-            throw e;
-        }
     }
 
     /** A segment made in advance must not eat a small disk's reserve. */

@@ -178,7 +178,7 @@ final class ShardReader {
             return otherwise.apply(new ShardLookup.Unavailable(shard, health.state(), String.valueOf(e.getMessage())));
         } catch (IndexException e) {
             errors.count(String.valueOf(e.getMessage()));
-            health.report(DiskEvent.READ_ERROR, String.valueOf(e.getMessage()));
+            health.report(e.event(DiskEvent.READ_ERROR), String.valueOf(e.getMessage()));
             return otherwise.apply(new ShardLookup.Unavailable(shard, health.state(), String.valueOf(e.getMessage())));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

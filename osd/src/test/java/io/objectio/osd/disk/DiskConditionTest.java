@@ -34,7 +34,7 @@ class DiskConditionTest {
 
     @Test
     void writeErrorHangAndOrderFailAtOnceAndNothingLeadsBack() {
-        for (DiskEvent fatal : new DiskEvent[]{DiskEvent.WRITE_ERROR, DiskEvent.SUPERBLOCK_ERROR, DiskEvent.HUNG,
+        for (DiskEvent fatal : new DiskEvent[]{DiskEvent.WRITE_ERROR, DiskEvent.SUPERBLOCK_ERROR, DiskEvent.INDEX_DAMAGED, DiskEvent.HUNG,
                 DiskEvent.FAILED_BY_ORDER}) {
             for (DiskEvent later : DiskEvent.values()) {
                 DiskCondition condition = after(fatal, later);

@@ -1,0 +1,83 @@
+package io.objectio.osd.store;
+
+import io.objectio.common.id.DiskId;
+import io.objectio.common.time.Clock;
+import io.objectio.osd.disk.DiskIo;
+import io.objectio.osd.disk.DiskIoException;
+import io.objectio.osd.disk.DiskLayout;
+import io.objectio.osd.disk.DiskRefused;
+import io.objectio.osd.disk.DiskRefused.Reason;
+import io.objectio.osd.index.IndexException;
+import io.objectio.osd.index.ShardIndex;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens the indexes of disks. One that cannot be opened, is another disk's, or showed damage when it was last open is moved aside, and the replay makes it
+ * again from the log, which has everything. One that only lacks space waits for it. Threads: one at a time for a disk.
+ */
+final class IndexOpener {
+    private static final Logger log = LoggerFactory.getLogger(IndexOpener.class);
+
+    private final DiskIo io;
+    private final ShardIndex.Opener indexes;
+    private final Clock clock;
+    /** A damaged block shows only when it is read, which an opening need not do. */
+    private final Map<DiskId, ShardIndex> lastOpened = new ConcurrentHashMap<>();
+
+    IndexOpener(DiskIo io, ShardIndex.Opener indexes, Clock clock) {
+        this.io = io;
+        this.indexes = indexes;
+        this.clock = clock;
+    }
+
+    /** The caller closes it. */
+    ShardIndex open(DiskLayout layout, DiskId disk, boolean readOnly) throws DiskRefused, DiskIoException {
+        Optional<IndexException> damage = Optional.ofNullable(lastOpened.get(disk)).flatMap(ShardIndex::damage);
+        if (damage.isPresent() && !readOnly) {
+            return anew(layout, disk, damage.get());
+        }
+        try {
+            return claimed(layout, disk);
+        } catch (IndexException e) {
+            if (readOnly || e.noSpace()) {
+                throw new DiskRefused(Reason.IO_ERROR,
+                        "disk " + layout.root() + (readOnly ? " is read-only" : " is full") + " and its index does not open: "
+                                + e.getMessage(),
+                        e);
+            }
+            return anew(layout, disk, e);
+        }
+    }
+
+    private ShardIndex anew(DiskLayout layout, DiskId disk, IndexException why) throws DiskRefused, DiskIoException {
+        Path aside = layout.quarantine().resolve(DiskLayout.INDEX_ASIDE + clock.millis());
+        log.error("index unusable, made again from the log path={} movedTo={}", layout.root(), aside, why);
+        lastOpened.remove(disk);
+        io.rename(layout.index(), aside);
+        io.createDirectories(layout.index());
+        io.syncDirectory(layout.quarantine());
+        io.syncDirectory(layout.root());
+        try {
+            return claimed(layout, disk);
+        } catch (IndexException e) {
+            throw new DiskRefused(Reason.IO_ERROR, "disk " + layout.root() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private ShardIndex claimed(DiskLayout layout, DiskId disk) throws IndexException {
+        ShardIndex index = indexes.open(layout.index());
+        try {
+            index.claim(disk);
+        } catch (IndexException e) {
+            index.close();
+            throw e;
+        }
+        lastOpened.put(disk, index);
+        return index;
+    }
+}
