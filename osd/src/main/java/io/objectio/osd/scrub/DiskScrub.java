@@ -270,10 +270,15 @@ final class DiskScrub {
         };
     }
 
-    /** One blob of so many, others in each pass, by the disk that has its first shard. */
+    /** By the disk that has the blob's first shard. */
     private synchronized boolean sampled(ShardId shard) {
         int of = around.settings().wholeBlobs();
-        return of > 0 && shard.index() == 0 && Math.floorMod(shard.blob().counter() + state.passes(), of) == 0;
+        return of > 0 && shard.index() == 0 && hasItsTurn(shard.blob().counter(), state.passes(), of);
+    }
+
+    /** One blob of so many, others in each pass. The turn moves on from one run of counters to the next, as a single writer's may all be even. */
+    static boolean hasItsTurn(long counter, long pass, int of) {
+        return Math.floorMod(counter + counter / of + pass, of) == 0;
     }
 
     /** The other shards are read at this disk's expense. */

@@ -47,6 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -284,6 +285,14 @@ class ScrubsTest {
         assertThat(awaitEnd(scrubs, store).damaged()).isEqualTo(2);
         assertThat(found).containsExactlyInAnyOrder(Shards.id(3), Shards.id(5));
         scrubs.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 4})
+    @DisplayName("S62: each pass reads its share of whole blobs, also where their counters rise in steps")
+    void noPassGoesWithoutWholeBlobs(long step) {
+        LongStream.range(0, 64).forEach(
+                pass -> assertThat(LongStream.range(0, 6400).filter(i -> DiskScrub.hasItsTurn(i * step, pass, 64)).count()).isEqualTo(100));
     }
 
     private final FaultyDisk disk = new FaultyDisk();
