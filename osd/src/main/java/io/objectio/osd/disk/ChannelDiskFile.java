@@ -3,18 +3,18 @@ package io.objectio.osd.disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A file of the real disk. */
 class ChannelDiskFile implements DiskFile {
     private final Path path;
     private final FileChannel channel;
     private final FileIdentity identity;
-    private @Nullable FileLock lock;
+    /** The descriptor that holds the lock; negative: none. */
+    private final AtomicInteger locking = new AtomicInteger(-1);
 
     ChannelDiskFile(Path path, FileChannel channel, FileIdentity identity) {
         this.path = path;
@@ -110,8 +110,9 @@ class ChannelDiskFile implements DiskFile {
     @Override
     public boolean tryLock() throws DiskIoException {
         try {
-            lock = channel.tryLock();
-            return lock != null;
+            LinuxFiles.CALLS.ifPresent(calls -> locking.set(calls.lock(path)));
+            // That went by name, which must still be this file's. The two kinds of lock exclude each other.
+            return locking.get() >= 0 ? FileDiskIo.identityOf(path).equals(identity) : channel.tryLock() != null;
         } catch (OverlappingFileLockException e) {
             return false;
         } catch (IOException e) {
@@ -125,6 +126,11 @@ class ChannelDiskFile implements DiskFile {
             channel.close();
         } catch (IOException e) {
             throw FileDiskIo.failure("close", path, e);
+        } finally {
+            int descriptor = locking.getAndSet(-1);
+            if (descriptor >= 0) {
+                LinuxFiles.CALLS.orElseThrow().unlock(descriptor);
+            }
         }
     }
 }

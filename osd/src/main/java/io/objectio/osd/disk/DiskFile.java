@@ -37,7 +37,7 @@ public interface DiskFile extends AutoCloseable {
     /** Device and inode of what is open, whatever its name is now. */
     FileIdentity identity();
 
-    /** Takes the exclusive lock on the file, until it is closed; false if another process or another store of this one has it. */
+    /** Takes the exclusive lock on the file, until it is closed; false if another process or another store of this one has it. Once for a handle. */
     boolean tryLock() throws DiskIoException;
 
     @Override

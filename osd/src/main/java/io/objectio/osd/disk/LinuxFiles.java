@@ -18,6 +18,11 @@ final class LinuxFiles {
     private static final int O_WRONLY = 1;
     private static final int O_CLOEXEC = 0x80000;
     private static final int RWF_NOWAIT = 8;
+    private static final int F_OFD_SETLK = 37;
+    private static final short F_WRLCK = 1;
+    private static final short F_UNLCK = 2;
+    /** Of a struct flock, which begins with the type; zeros in the rest are the whole file. */
+    private static final int FLOCK_BYTES = 32;
     private static final ValueLayout INT = ValueLayout.JAVA_INT;
     private static final ValueLayout LONG = ValueLayout.JAVA_LONG;
     /** Empty on other systems. */
@@ -29,12 +34,18 @@ final class LinuxFiles {
     private final MethodHandle preadv2 = function("preadv2", LONG, INT, ValueLayout.ADDRESS, INT, LONG, INT);
     private final MethodHandle fallocate = function("fallocate", INT, INT, INT, LONG, LONG);
     private final MethodHandle close = function("close", INT, INT);
+    private final MethodHandle fcntl = function("fcntl", FunctionDescriptor.of(INT, INT, INT, ValueLayout.ADDRESS),
+            Linker.Option.firstVariadicArg(2));
 
     private LinuxFiles() {}
 
     private static MethodHandle function(String name, ValueLayout result, ValueLayout... arguments) {
+        return function(name, FunctionDescriptor.of(result, arguments));
+    }
+
+    private static MethodHandle function(String name, FunctionDescriptor shape, Linker.Option... options) {
         Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, arguments));
+        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), shape, options);
     }
 
     /** A descriptor for the caller to close. */
@@ -56,7 +67,7 @@ final class LinuxFiles {
         }
     }
 
-    /** Whether the file has blocks for its first length bytes now. Not for a file that is locked: closing any descriptor ends the process's locks. */
+    /** Whether the file has blocks for its first length bytes now. */
     boolean allocate(Path path, long length) {
         int descriptor = open(path, O_WRONLY);
         if (descriptor < 0) {
@@ -68,6 +79,32 @@ final class LinuxFiles {
             throw new IllegalStateException("fallocate(2) cannot be called", e);
         } finally {
             close(descriptor);
+        }
+    }
+
+    /** A descriptor that holds the file's exclusive lock, for {@link #unlock}. Unlike the JDK's, this lock outlasts the closing of other descriptors. */
+    int lock(Path path) {
+        int descriptor = open(path, O_WRONLY);
+        if (descriptor >= 0 && !setLock(descriptor, F_WRLCK)) {
+            close(descriptor);
+            return -1;
+        }
+        return descriptor;
+    }
+
+    /** Closing alone would leave the lock to a child process that is just being started. */
+    void unlock(int descriptor) {
+        boolean _ = setLock(descriptor, F_UNLCK);
+        close(descriptor);
+    }
+
+    private boolean setLock(int descriptor, short type) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment flock = arena.allocate(FLOCK_BYTES, Long.BYTES);
+            flock.set(ValueLayout.JAVA_SHORT, 0, type);
+            return (int) fcntl.invokeExact(descriptor, F_OFD_SETLK, flock) == 0;
+        } catch (Throwable e) {
+            throw new IllegalStateException("fcntl(2) cannot be called", e);
         }
     }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * both bad                   SUPERBLOCK_LOST
  * </pre>
  *
- * <p>Copy a is locked while open. Both stay open, because closing any handle of a file gives up a process's lock on it. One thread.
+ * <p>Copy a is locked while open. One thread.
  */
 public final class SuperblockStore implements AutoCloseable {
     public static final String FILE_A = "superblock.a";
