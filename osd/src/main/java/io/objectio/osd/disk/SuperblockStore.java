@@ -4,6 +4,7 @@ import io.objectio.osd.disk.DiskRefused.Reason;
 import io.objectio.osd.disk.Superblock.Decoded;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
@@ -93,8 +94,8 @@ public final class SuperblockStore implements AutoCloseable {
             throw new DiskRefused(Reason.IN_USE, "disk " + root + " is still open: in another process, which has to be stopped first,"
                     + " or in this one, under the path that it had before or for a write that hangs");
         }
-        Decoded first = read(a);
-        Decoded second = read(b);
+        Decoded first = readBeside(a, b);
+        Decoded second = readBeside(b, a);
         OptionalInt newer = newerFormat(first, second);
         if (newer.isPresent()) {
             throw new DiskRefused(Reason.NEWER_FORMAT, "disk " + root + " has format " + newer.getAsInt() + " and this release knows "
@@ -147,6 +148,18 @@ public final class SuperblockStore implements AutoCloseable {
         io.syncDirectory(root);
     }
 
+    /** A bad sector is a bad copy, as long as the other one says who the disk is. */
+    private static Decoded readBeside(DiskFile file, DiskFile other) throws DiskIoException {
+        try {
+            return read(file);
+        } catch (DiskIoException e) {
+            if (read(other) instanceof Decoded.Good) {
+                return new Decoded.Bad(String.valueOf(e.getMessage()));
+            }
+            throw e;
+        }
+    }
+
     private static Decoded read(DiskFile file) throws DiskIoException {
         ByteBuffer block = ByteBuffer.allocateDirect(Superblock.BYTES);
         file.read(block, 0);
@@ -188,7 +201,14 @@ public final class SuperblockStore implements AutoCloseable {
     /** From now on nobody serves it. */
     void remove() throws DiskIoException { write(current.in(Superblock.REMOVED)); }
 
-    private void write(Superblock next) throws DiskIoException {
+    /** Mends the copies that have gone bad since the opening. One that is whole and says something else is left for the next opening to judge. Any thread. */
+    public synchronized void check(BlockMender mender) throws DiskIoException {
+        for (String name : List.of(FILE_A, FILE_B)) {
+            mender.check(root.resolve(name), 0, block -> !(Superblock.decode(block) instanceof Decoded.Bad), current::encode);
+        }
+    }
+
+    private synchronized void write(Superblock next) throws DiskIoException {
         writeAndReadBack(a, root.resolve(FILE_A), next);
         writeAndReadBack(b, root.resolve(FILE_B), next);
         current = next;

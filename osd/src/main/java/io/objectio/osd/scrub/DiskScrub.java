@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * new      the disk's note              idle, or running if a pass was under way when the process ended
  * idle     order, schedule              running  on from the cursor, or a new pass
  * running  order to stop                idle     cursor noted
- * running  last shard checked           idle     pass counted, noted
+ * running  shards and headers checked   idle     pass counted, noted
  * running  the disk is AWAY or FAILED   running  waits, asks again every ten seconds
  * running  closing                      closed   cursor noted; goes on at the next start
  * </pre>
@@ -41,6 +41,8 @@ final class DiskScrub {
     private static final int PAGE = 256;
     /** What a record has beside its data, roughly: small shards are not free. */
     private static final int HEAD_BYTES = 128;
+    /** Both copies of a superblock, or of a segment's header. */
+    private static final int HEADER_BYTES = 8192;
     /** Shards that are read for a whole blob; what the scheme is, does not matter so exactly. */
     private static final int BLOB_TIMES = 4;
     private static final long NOTE_NANOS = Duration.ofSeconds(5).toNanos();
@@ -200,14 +202,13 @@ final class DiskScrub {
                 continue;
             }
             if (page.get().isEmpty()) {
-                ended();
+                if (checkHeaders(limit)) {
+                    ended();
+                }
                 return;
             }
             for (ShardEntry entry : page.get()) {
-                long wait = limit.take(entry.length() + HEAD_BYTES);
-                if (wait > WORTH_WAITING_NANOS) {
-                    around.scheduler().pause(Duration.ofNanos(wait));
-                }
+                pay(limit, entry.length() + HEAD_BYTES);
                 if (!wanted()) {
                     break;
                 }
@@ -228,6 +229,27 @@ final class DiskScrub {
                 }
             }
         }
+    }
+
+    private void pay(RateLimit limit, long bytes) throws InterruptedException {
+        long wait = limit.take(bytes);
+        if (wait > WORTH_WAITING_NANOS) {
+            around.scheduler().pause(Duration.ofNanos(wait));
+        }
+    }
+
+    /** False if it was stopped; they are few, and have no cursor. */
+    private boolean checkHeaders(RateLimit limit) throws InterruptedException, ExecutionException {
+        Optional<Long> at = Optional.of(0L);
+        while (at.isPresent() && wanted()) {
+            pay(limit, HEADER_BYTES);
+            Optional<Long> next = store.checkHeaders(at.get()).get();
+            if (next.equals(at)) {
+                around.scheduler().pause(usable() ? BUSY_PAUSE : AWAY_PAUSE);
+            }
+            at = next;
+        }
+        return at.isEmpty();
     }
 
     /** Whether what it answers says anything about single shards. */
@@ -285,10 +307,7 @@ final class DiskScrub {
     private void checkWhole(ShardEntry entry, RateLimit limit) throws InterruptedException {
         ShardId shard = entry.shard();
         BlobCheck.Outcome outcome = around.blobs().check(shard.pg(), shard.blob());
-        long wait = limit.take(entry.length() * BLOB_TIMES);
-        if (wait > WORTH_WAITING_NANOS) {
-            around.scheduler().pause(Duration.ofNanos(wait));
-        }
+        pay(limit, entry.length() * BLOB_TIMES);
         switch (outcome) {
             case BlobCheck.Outcome.Good _ -> blobChecked(false);
             case BlobCheck.Outcome.Wrong(String what) -> {

@@ -4,6 +4,7 @@ import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
+import io.objectio.osd.disk.BlockMender;
 import io.objectio.osd.disk.DiskFile;
 import io.objectio.osd.disk.DiskIo;
 import io.objectio.osd.disk.DiskIoException;
@@ -88,6 +89,11 @@ public final class SegmentSet implements AutoCloseable {
     /** Sequences of all segments with their lengths, in order. */
     public synchronized NavigableMap<Long, Long> known() {
         return new TreeMap<>(fileBytes);
+    }
+
+    /** The segment after that one. */
+    synchronized Optional<Long> after(long sequence) {
+        return Optional.ofNullable(fileBytes.higherKey(sequence));
     }
 
     /** Bytes of all segment files. */
@@ -195,6 +201,18 @@ public final class SegmentSet implements AutoCloseable {
             throw unreadable.get();
         }
         return Optional.empty();
+    }
+
+    /** Mends the copies of a segment's header. Nothing unless a good one was read since the start, as it is with any of its shards. */
+    void checkHeader(long sequence, BlockMender mender) throws DiskIoException {
+        requireWritable("mend", sequence);
+        Optional<PlaceSeed> seed = knownSeed(sequence);
+        for (int copy = 0; seed.isPresent() && copy < SegmentHeader.COPIES; copy++) {
+            SegmentHeader header = new SegmentHeader(sequence, seed.get().nonceHigh(), seed.get().nonceLow(), disk, cluster,
+                    clock.millis());
+            mender.check(layout.segment(sequence), (long) copy * SegmentHeader.BYTES,
+                    block -> SegmentHeader.decode(block, sequence).isPresent(), () -> header.encode().limit(SegmentHeader.BYTES));
+        }
     }
 
     private synchronized Optional<PlaceSeed> knownSeed(long sequence) { return Optional.ofNullable(seeds.get(sequence)); }

@@ -1,6 +1,7 @@
 package io.objectio.osd.segment;
 
 import io.objectio.common.time.Ticker;
+import io.objectio.osd.disk.BlockMender;
 import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.index.IndexException;
@@ -121,6 +122,13 @@ public final class ShardLog implements AutoCloseable {
     /** One look for an open segment whose file somebody has removed, see {@link RemovedSegments}. One thread, which may wait for the disk. */
     public Optional<Long> lookForRemovedSegment() throws DiskIoException {
         return removed.look();
+    }
+
+    public Optional<Long> segmentAfter(long sequence) { return segments.after(sequence); }
+
+    /** Mends the header of a segment that was read or written since the start. Waits for the disk. */
+    public void checkHeader(long sequence, BlockMender mender) throws DiskIoException {
+        segments.checkHeader(sequence, mender);
     }
 
     /** Segments that the writer is done with, with their lengths. */

@@ -84,6 +84,12 @@ public interface DiskStore extends AutoCloseable {
     /** Reads the whole shard again and compares every CRC; scrub and repair call it. Changes nothing. */
     CompletableFuture<ShardVerification> verify(ShardId shard);
 
+    /**
+     * One step through the superblocks and the headers of segments, which begins at 0: a copy that is damaged is written anew, and counts as an error of the disk.
+     * Gives where to go on, which is the same place if the disk cannot be asked now; empty after the last.
+     */
+    CompletableFuture<Optional<Long>> checkHeaders(long at);
+
     /** Deletes; one result per shard in the order given. What is absent is Deleted: deleting any number of times is fine. */
     CompletableFuture<List<DeleteResult>> delete(List<ShardId> shards);
 

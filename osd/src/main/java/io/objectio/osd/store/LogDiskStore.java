@@ -36,6 +36,7 @@ final class LogDiskStore implements DiskStore {
     private final ShardWrites writes;
     private final CompactionRunner compaction;
     private final StoreUpkeep upkeep;
+    private final HeaderCheck headers;
     /** The start left a doubt that no comparison has ended. */
     private volatile boolean inDoubt;
 
@@ -54,6 +55,7 @@ final class LogDiskStore implements DiskStore {
         this.writes = new ShardWrites(parts, gate, new ShardCommits(parts, gate, reads, new Quarantine(parts, cached)), config,
                 firstFileNumber, compaction::deleted);
         this.upkeep = new StoreUpkeep(parts, gate, config, identity, writes, compaction);
+        this.headers = new HeaderCheck(parts, gate, this::present);
     }
 
     @Override
@@ -101,6 +103,9 @@ final class LogDiskStore implements DiskStore {
 
     @Override
     public CompletableFuture<ShardVerification> verify(ShardId shard) { return reads.verify(shard); }
+
+    @Override
+    public CompletableFuture<Optional<Long>> checkHeaders(long at) { return headers.step(at); }
 
     @Override
     public CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit) { return reads.list(after, limit); }

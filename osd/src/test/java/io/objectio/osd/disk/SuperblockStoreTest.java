@@ -150,6 +150,19 @@ class SuperblockStoreTest {
     }
 
     @Test
+    @DisplayName("R71: a copy that cannot be read does not cost the disk; where no other is good, the error is told")
+    void oneUnreadableCopyIsMendedFromTheOther() throws Exception {
+        FaultyDisk disk = formatted();
+        for (Path bad : List.of(A, B)) {
+            disk.failOn(FaultyDisk.Call.READ, bad::equals, 1, DiskIoException.Kind.FAILED, true);
+            assertThat(read(disk).cluster()).isEqualTo(CLUSTER);
+        }
+        disk.spoil(A, 0);
+        disk.plant(B, new byte[4096]);
+        assertThatThrownBy(() -> read(disk)).isInstanceOf(DiskIoException.class).hasMessageContaining("bad sector");
+    }
+
+    @Test
     void newerFormatIsRefusedAndUntouched() throws Exception {
         FaultyDisk disk = formatted();
         byte[] content = disk.content(A);

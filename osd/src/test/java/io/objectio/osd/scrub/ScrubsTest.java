@@ -15,6 +15,7 @@ import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Schedule;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskFormatter;
+import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.disk.FailureLimits;
@@ -360,6 +361,20 @@ class ScrubsTest {
             assertFindsOneFlip(store, large, file, place);
         }
         store.close();
+    }
+
+    @Test
+    @DisplayName("S7: a pass mends the header of a segment that no client has read since the start")
+    void mendsHeaders() throws Exception {
+        try (DiskStore store = formatted()) {
+            put(store, 1, 100);
+        }
+        disk.rotBeneathTheCache(new DiskLayout(ROOT).segment(1), 4096 + 20);
+        try (DiskStore store = open(2); Scrubs scrubs = scrubs(store, 1 << 20)) {
+            order(scrubs, store, ScrubOrder.START);
+            assertThat(awaitEnd(scrubs, store).passes()).isEqualTo(1);
+            assertThat(store.stats().lastError()).contains("header of 0000000000000001.seg was corrupt, and is mended");
+        }
     }
 
     private void assertFindsOneFlip(DiskStore store, Path file, byte[] good, int place) throws Exception {

@@ -257,6 +257,9 @@ public final class MemoryStore implements DiskStore {
     public CompletableFuture<ShardLookup> describe(ShardId shard) { throw new AssertionError("the service does not describe"); }
 
     @Override
+    public CompletableFuture<Optional<Long>> checkHeaders(long at) { return done(Optional.empty()); }
+
+    @Override
     public CompletableFuture<ShardVerification> verify(ShardId shard) {
         if (busy > 0) {
             busy--;
