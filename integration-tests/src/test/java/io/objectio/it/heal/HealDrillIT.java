@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -112,6 +113,9 @@ class HealDrillIT {
             OperatorCli.Result verify = OperatorCli.run(store, "verify", "--full");
             say("verify --full", "exit %d after %.0f s".formatted(verify.exitCode(), seconds(began)));
             assertThat(verify.exitCode()).as(verify.out() + verify.err()).isZero();
+            DoubleSummaryStatistics scrub = ScrubRates.ofAPass(store, bytesOfADisk / 2, Duration.ofSeconds(GIVE_UP_SECONDS));
+            say("scrub", "%.2f to %.2f of its limit on %d disks (promised: 0.9 to 1.1)".formatted(scrub.getMin(), scrub.getMax(),
+                    scrub.getCount()));
             assertThat(store.stop()).as(store.text()).isZero();
         }
     }
