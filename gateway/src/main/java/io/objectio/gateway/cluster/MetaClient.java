@@ -39,7 +39,7 @@ public interface MetaClient {
     /**
      * The account of an access key, from the pushed list, at most five seconds old.
      *
-     * @throws MetaUnavailableException if the list is older than that: the gateway is out of touch and must answer 503
+     * @throws MetaUnavailableException if the list is older than that, and no new one came within two seconds: the gateway is out of touch and must answer 503
      */
     Optional<Account> account(String accessKey) throws MetaUnavailableException;
 

@@ -20,7 +20,6 @@ import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcPeer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,8 +31,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,14 +56,10 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     private static final int ACCOUNTS_IN_USE_WAIT_MILLIS = 500;
     /** So that a member that holds nothing back is not asked without end. */
     private static final long UNCHANGED_PAUSE_MILLIS = 20;
-    private static final Duration ACCOUNTS_VALID = Duration.ofSeconds(5);
-
     private static final Set<MetaError> CURED_BY_WAITING = Set.of(MetaError.META_DISK_FULL, MetaError.BAD_COMMAND_NUMBER,
             MetaError.SESSION_ENDED);
     /** A request that took its blob id just before a new session began still counts on the old one. */
     private static final Duration OLD_SESSION_STAYS = Duration.ofSeconds(30);
-
-    private record Accounts(long version, Map<String, Account> byKey, Map<AccountId, Account> byId, long asOfNanos) {}
 
     private final MetaChannel channel;
     private final NodeId node;
@@ -75,7 +68,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     private final AtomicReference<@Nullable GatewaySession> current = new AtomicReference<>();
     private final Semaphore opening = new Semaphore(1);
     private final Semaphore sessionEnded = new Semaphore(0);
-    private final AtomicReference<@Nullable Accounts> accounts = new AtomicReference<>();
+    private final KnownAccounts accounts;
     private final AtomicBoolean accountsUsed = new AtomicBoolean();
     private final CountDownLatch hasSession = new CountDownLatch(1);
     private final CountDownLatch hasMap = new CountDownLatch(1);
@@ -89,6 +82,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
         this.channel = new MetaChannel(rpc, addresses, ticker);
         this.node = node;
         this.ticker = ticker;
+        this.accounts = new KnownAccounts(ticker);
     }
 
     public void start() {
@@ -226,26 +220,16 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
         if (!accountsUsed.get()) {
             accountsUsed.set(true);
         }
-        Accounts known = accounts.get();
-        if (known == null || ticker.nanos() - known.asOfNanos() > ACCOUNTS_VALID.toNanos()) {
-            throw new MetaUnavailableException("the accounts were last heard of "
-                    + (known == null ? "never" : (ticker.nanos() - known.asOfNanos()) / 1_000_000 + " ms ago") + "; older than "
-                    + ACCOUNTS_VALID.toMillis() + " ms they do not count");
-        }
-        return Optional.ofNullable(known.byKey().get(accessKey));
+        return accounts.byKey(accessKey);
     }
 
     /** A session is open and the accounts are young enough: requests can be served. */
     public boolean inTouch() {
-        Accounts known = accounts.get();
-        return current.get() != null && known != null && ticker.nanos() - known.asOfNanos() <= ACCOUNTS_VALID.toNanos();
+        return current.get() != null && accounts.young();
     }
 
     @Override
-    public Optional<Account> accountById(AccountId id) {
-        Accounts known = accounts.get();
-        return known == null ? Optional.empty() : Optional.ofNullable(known.byId().get(id));
-    }
+    public Optional<Account> accountById(AccountId id) { return accounts.byId(id); }
 
     @Override
     public BlobId nextBlob() throws MetaUnavailableException {
@@ -360,23 +344,20 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     }
 
     private void followAccounts() throws MetaUnavailableException, InterruptedException {
-        Accounts known = accounts.get();
+        long known = accounts.version();
         int held = accountsUsed.getAndSet(false) ? ACCOUNTS_IN_USE_WAIT_MILLIS : ACCOUNTS_WAIT_MILLIS;
         // Held back once only: where that try finds a leader gone, the next leader is to answer at once, before the accounts are too old to count.
-        AtomicInteger wait = new AtomicInteger(known == null ? 0 : held);
+        AtomicInteger wait = new AtomicInteger(accounts.young() ? held : 0);
         MetaChannel.Reply reply = channel.call(
-                () -> new MetaRequest.GetAccounts(known == null ? -1 : known.version(), wait.getAndSet(0)), CALL,
+                () -> new MetaRequest.GetAccounts(known, wait.getAndSet(0)), CALL,
                 Duration.ofMillis(wait.get()));
         MetaResponse response = reply.response();
         if (!(response instanceof MetaResponse.AccountsAre(var version, var list))) {
             throw new MetaUnavailableException("meta gave no accounts: " + response);
         }
-        // as of the question and not of the answer: an answer may have been under way for long
-        accounts.set(new Accounts(version, list.stream().collect(Collectors.toMap(Account::accessKey, Function.identity(), (a, _) -> a)),
-                list.stream().collect(Collectors.toMap(Account::id, Function.identity(), (a, _) -> a)), reply.askedNanos()));
-        if (known == null) {
-            hasAccounts.countDown();
-        } else if (known.version() == version) {
+        accounts.are(version, list, reply.askedNanos());
+        hasAccounts.countDown();
+        if (known == version) {
             channel.pause(UNCHANGED_PAUSE_MILLIS);
         }
     }
