@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The paths of this OSD and the disks found there, by the identity in their superblocks and never by their place in the list (D9). What is not
@@ -243,9 +244,9 @@ final class OsdDisks implements Disks, AutoCloseable {
             return Optional.empty();
         }
         DiskState now = store.stats().state();
-        log.info("disk state path={} disk={} before={} after={} cause=\"opened, was: {}\"", slot.path(), store.identity().disk(), before,
-                now,
-                cause);
+        log.atLevel(now == DiskState.HEALTHY ? Level.INFO : Level.WARN).log("disk state path={} disk={} before={} after={} cause=\"{}\"",
+                slot.path(), store.identity().disk(), before, now,
+                now == DiskState.HEALTHY ? "opened, was: " + cause : "opened: " + store.stats().stateCause());
         watcher.opened(store.identity(), now);
         opened.known(store);
         if (compare) {

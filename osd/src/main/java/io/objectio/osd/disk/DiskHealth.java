@@ -42,15 +42,15 @@ public final class DiskHealth {
 
     /** Something happened; cause is for people. */
     public void report(DiskEvent event, String cause) {
-        change(now -> now.after(event, cause, ticker.nanos(), limits.readErrors()), cause);
+        change(now -> now.after(event, cause, ticker.nanos(), limits.readErrors()), cause, true);
     }
 
-    /** Shows the disk as FAILED or SUSPECT until its inventory was compared. */
+    /** Shows the disk as FAILED or SUSPECT until its inventory was compared. The caller logs it. */
     public void hold(DiskState shown, String cause) {
-        change(now -> now.held(shown, cause), cause);
+        change(now -> now.held(shown, cause), cause, false);
     }
 
-    private void change(UnaryOperator<DiskCondition> step, String cause) {
+    private void change(UnaryOperator<DiskCondition> step, String cause, boolean logged) {
         DiskState before;
         DiskState after;
         synchronized (this) {
@@ -64,7 +64,9 @@ public final class DiskHealth {
                 case SUSPECT, AWAY, FULL -> Level.WARN;
                 case HEALTHY, DRAINING -> Level.INFO;
             };
-            log.atLevel(level).log("disk state disk={} before={} after={} cause={}", disk, before, after, cause);
+            if (logged) {
+                log.atLevel(level).log("disk state disk={} before={} after={} cause={}", disk, before, after, cause);
+            }
             listener.changed(before, after, cause);
         }
     }

@@ -201,7 +201,11 @@ public final class MetaReporter implements AutoCloseable {
                             && row.state() == io.objectio.common.cluster.DiskState.FAILED)
                     .isPresent();
             if (failedThere && DiskReports.of(store.stats().state()).writable()) {
-                store.hold(DiskState.FAILED, "the metadata has it FAILED; " + DiskCondition.COMPARING);
+                String cause = "the metadata has it FAILED; " + DiskCondition.COMPARING;
+                log.error("disk state path={} disk={} before={} after=FAILED cause=\"{}\"", store.identity().path(),
+                        store.identity().disk(),
+                        store.stats().state(), cause);
+                store.hold(DiskState.FAILED, cause);
                 compare(store);
             }
         }

@@ -123,7 +123,7 @@ public interface DiskStore extends AutoCloseable {
     /** Whether it is slow against its peers: SUSPECT. */
     void slow(boolean now, String cause);
 
-    /** Shows the disk as FAILED or SUSPECT until {@link #compared}; for one whose shards meta has to be asked about. */
+    /** Shows the disk as FAILED or SUSPECT until {@link #compared}; for one whose shards meta has to be asked about. Logs nothing: only the caller knows what a disk was before it was opened. */
     void hold(DiskState shown, String cause);
 
     /** Its inventory was compared with what meta has, and what it lacks was reported. */
