@@ -6,6 +6,7 @@ import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Clock;
+import io.objectio.common.time.OwnPauses;
 import io.objectio.common.time.Scheduler;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskState;
@@ -86,6 +87,7 @@ public final class OsdNode implements AutoCloseable {
     private final OsdDisks disks;
     private final DiskOrders orders;
     private final Scrubs scrubs;
+    private final Ticker ticker;
     private final RpcHandler handler;
     private final MetaReporter reporter;
     private Optional<Scheduler.Cancellable> ticking = Optional.empty();
@@ -119,6 +121,7 @@ public final class OsdNode implements AutoCloseable {
         this.settings = settings;
         this.metrics = healing.metrics();
         this.scheduler = scheduler;
+        this.ticker = ticker;
         this.fence = new WriteFence(ticker, settings.lease());
         OsdDisks.Opener stores = (path, listener) -> opener.open(path, settings.cluster(), settings.store(), listener);
         this.disks = new OsdDisks(settings.osd(), settings.disks(), stores, opener::probe, new ToMeta(), fence::map, ticker);
@@ -174,8 +177,11 @@ public final class OsdNode implements AutoCloseable {
             openDisks();
         }
         reporter.start();
+        OwnPauses pauses = new OwnPauses(ticker.nanos());
         ticking = Optional.of(scheduler.repeat(TICK, () -> {
-            disks.tick();
+            if (pauses.mayJudge(ticker.nanos())) {
+                disks.tick();
+            }
             scrubs.tick();
         }));
     }

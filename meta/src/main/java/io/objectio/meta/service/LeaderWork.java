@@ -4,6 +4,7 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.SessionId;
+import io.objectio.common.time.OwnPauses;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.raft.GroupStatus;
@@ -46,6 +47,7 @@ final class LeaderWork {
     private final Ticker ticker;
     /** What was logged of each last: without a majority the same is found in every round. */
     private final Map<OsdId, OsdState> said = new HashMap<>();
+    private OwnPauses pauses;
     private long ledTerm = -1;
     private boolean idle;
 
@@ -60,6 +62,7 @@ final class LeaderWork {
         this.removal = removal;
         this.firstStart = firstStart;
         this.ticker = ticker;
+        this.pauses = new OwnPauses(ticker.nanos());
     }
 
     /**
@@ -78,6 +81,7 @@ final class LeaderWork {
         }
         if (status.term() != ledTerm) {
             heartbeats.begin(ticker.nanos());
+            pauses = new OwnPauses(ticker.nanos());
             leases.begin();
             moves.begin();
             removal.begin();
@@ -111,6 +115,9 @@ final class LeaderWork {
 
     private List<Command> judge() {
         long now = ticker.nanos();
+        if (!pauses.mayJudge(now)) {
+            return List.of();
+        }
         List<Command> commands = new ArrayList<>();
         try (MetaReader reader = metaLog.read()) {
             ClusterMap map = cache.map(reader);
