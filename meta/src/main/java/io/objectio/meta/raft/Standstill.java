@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.time.OwnPauses;
 import java.time.Duration;
 
 /**
@@ -9,23 +10,28 @@ import java.time.Duration;
  */
 final class Standstill {
     static final Duration PATIENCE = Duration.ofSeconds(10);
-    /** Less is what waiting costs by itself. */
-    private static final Duration AT_WORK = PATIENCE.dividedBy(10);
+    /** Less is what waiting costs by itself. On a crowded host a thread at work gets little more. */
+    private static final Duration AT_WORK = Duration.ofMillis(20);
 
     enum Look {
         GOES_ON, SLOW, STANDS
     }
 
+    private final OwnPauses pauses;
     private long applied = -2;
     private long since;
     private Duration computed = Duration.ZERO;
 
-    Standstill(long nanos) { this.since = nanos; }
+    Standstill(long nanos) {
+        this.since = nanos;
+        this.pauses = new OwnPauses(nanos);
+    }
 
     /** nanos: of a ticker. computedNow: processor time that applying has taken since the start. */
     Look look(long nanos, long appliedNow, long committed, Duration computedNow) {
         boolean same = appliedNow == applied && appliedNow < committed;
-        if (same && nanos - since <= PATIENCE.toNanos()) {
+        boolean due = pauses.mayJudge(nanos) && nanos - since > PATIENCE.toNanos();
+        if (same && !due) {
             return Look.GOES_ON;
         }
         boolean works = computedNow.minus(computed).compareTo(AT_WORK) > 0;

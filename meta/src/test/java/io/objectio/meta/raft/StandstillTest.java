@@ -12,8 +12,30 @@ class StandstillTest {
 
     private final Standstill standstill = new Standstill(0);
 
-    private Look after(int seconds, long applied, long committed, int computedSeconds) {
-        return standstill.look(seconds * SECOND, applied, committed, Duration.ofSeconds(computedSeconds));
+    private int lookedAt;
+
+    /** Looks each second until then; the last that it sees. */
+    private Look after(int seconds, long applied, long committed, double computedSeconds) {
+        Look look = Look.GOES_ON;
+        while (lookedAt < seconds) {
+            look = standstill.look(++lookedAt * SECOND, applied, committed, Duration.ofNanos((long) (computedSeconds * SECOND)));
+        }
+        return look;
+    }
+
+    @Test
+    @DisplayName("a process that was stopped with an entry on its way gets time to apply it")
+    void doesNotEndAMemberForItsOwnPause() {
+        assertThat(after(1, 5, 6, 1)).isEqualTo(Look.GOES_ON);
+        lookedAt = 60;
+        assertThat(after(61, 5, 6, 1)).isEqualTo(Look.GOES_ON);
+        assertThat(after(66, 5, 6, 1)).isEqualTo(Look.STANDS);
+    }
+
+    @Test
+    void leavesOneAloneThatGetsLittleOfACrowdedHost() {
+        assertThat(after(1, 5, 9, 1)).isEqualTo(Look.GOES_ON);
+        assertThat(after(12, 5, 9, 1.2)).isEqualTo(Look.SLOW);
     }
 
     @Test
@@ -26,6 +48,7 @@ class StandstillTest {
     @Test
     void countsFromTheLastEntryThatWasApplied() {
         assertThat(after(1, 5, 9, 1)).isEqualTo(Look.GOES_ON);
+        assertThat(after(9, 5, 9, 1)).isEqualTo(Look.GOES_ON);
         assertThat(after(10, 6, 9, 1)).isEqualTo(Look.GOES_ON);
         assertThat(after(19, 6, 9, 1)).isEqualTo(Look.GOES_ON);
         assertThat(after(21, 6, 9, 1)).isEqualTo(Look.STANDS);
