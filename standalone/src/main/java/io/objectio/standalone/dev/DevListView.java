@@ -34,7 +34,7 @@ record DevListView(List<Entry> entries) implements View {
     }
 
     private static String line(String node, String daemon, String pid, String state, String addresses, String directories) {
-        return String.format("%-11s%-10s%-10s%-10s%-34s%s", node, daemon, pid, state, addresses, directories).strip();
+        return String.format("%-11s%-10s%-10s%-10s%-37s %s", node, daemon, pid, state, addresses, directories).strip();
     }
 
     @Override
