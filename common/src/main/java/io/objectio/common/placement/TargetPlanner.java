@@ -3,13 +3,16 @@ package io.objectio.common.placement;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.DomainLevel;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Says to which disk a slot of a placement group moves: a pure function of the map. Stateless, any thread.
@@ -46,6 +49,19 @@ public final class TargetPlanner {
         // Much emptier disks win by far, about equal ones by draw, so that a lost disk's slots go to all others.
         return Optional.of(Placer.place(candidates, others, bound, disk -> Math.pow(room(disk, load) / roomiest, SHARPNESS),
                 pg.id().value() * 31 + slot, others.size() + 1).getLast());
+    }
+
+    /** The {@link #target}, if the shard has fewer others in its datacenter there, or as many and fewer in its rack, or then on its host. */
+    public static Optional<DiskId> furtherApart(ClusterMap map, PgRow pg, int slot, Map<DiskId, Integer> load) {
+        List<DiskRow> others = others(map, pg, slot);
+        long[] now = neighbours(map, others, pg.slots().get(slot).current());
+        return target(map, pg, slot, load).filter(disk -> Arrays.compare(neighbours(map, others, disk), now) < 0);
+    }
+
+    private static long[] neighbours(ClusterMap map, List<DiskRow> others, DiskId of) {
+        DiskRow disk = map.disk(of).orElseThrow();
+        return Stream.of(DomainLevel.DATACENTER, DomainLevel.RACK, DomainLevel.HOST)
+                .mapToLong(level -> others.stream().map(level::of).filter(level.of(disk)::equals).count()).toArray();
     }
 
     private static double room(DiskRow disk, Map<DiskId, Integer> load) {

@@ -36,6 +36,7 @@ import java.util.function.Function;
  * A to B               B FAILED, or away for the wait                            RetargetMove
  * A to B               B DRAINING or FULL, A is there                            RetargetMove; else B is filled first, as only it has what is settled
  * at rest on A         misplaced there, and there is a better disk               BeginMove
+ * at rest on A         the group is empty, and B further from its other disks    BeginMove: the first groups are made before all hosts are there
  * at rest on A         an operator wants it on B (rebalance)                     BeginMove
  * </pre>
  *
@@ -43,7 +44,7 @@ import java.util.function.Function;
  * was silent for the heartbeat timeout. A disk or OSD that was away a short while ago and came back is waited for longer, as beginnings that are called off
  * are work for nothing. Times are this leader's own: a new leader waits anew, and a disk that flaps begins anew each time.
  *
- * <p>The last two are moves of good shards: {@value #MAX_GOOD} groups at a time, as new blobs avoid a group that moves, and none of a group in which another
+ * <p>The last three are moves of good shards: {@value #MAX_GOOD} groups at a time, as new blobs avoid a group that moves, and none of a group in which another
  * slot is on its way.
  *
  * <p>The target is {@link TargetPlanner}'s. Where there is none the slot waits. One thread.
@@ -101,13 +102,13 @@ final class MovePlanning {
             }
         }
         if (commands.isEmpty()) {
-            commands.addAll(better(map, wanted, load));
+            commands.addAll(better(map, losses, wanted, load));
         }
         return commands;
     }
 
     /** Good shards that would stand better elsewhere; only where nothing more urgent begins. */
-    private List<Command> better(ClusterMap map, Set<SlotMove> wanted, Map<DiskId, Integer> load) {
+    private List<Command> better(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, Set<SlotMove> wanted, Map<DiskId, Integer> load) {
         int room = MAX_GOOD - (int) map.pgs().stream().filter(PgRow::moving).count();
         List<Command> commands = new ArrayList<>();
         for (SlotMove move : wanted) {
@@ -122,10 +123,13 @@ final class MovePlanning {
             return commands;
         }
         for (PgRow pg : map.pgs()) {
+            boolean empty = losses.apply(pg).stream().allMatch(loss -> loss.pairs() == 0 && loss.garbage() == 0);
             for (int index = 0; index < pg.slots().size() && commands.size() < room && !pg.moving(); index++) {
                 DiskId at = pg.slots().get(index).current();
-                if (map.there(at) && TargetPlanner.misplaced(map, pg, index, at)) {
-                    Optional<DiskId> target = TargetPlanner.target(map, pg, index, load);
+                if (map.there(at)) {
+                    Optional<DiskId> target = TargetPlanner.misplaced(map, pg, index, at)
+                            ? TargetPlanner.target(map, pg, index, load)
+                            : empty ? TargetPlanner.furtherApart(map, pg, index, load) : Optional.empty();
                     if (target.isPresent()) {
                         load.merge(target.get(), 1, Integer::sum);
                         commands.add(new Command.BeginMove(pg.id(), index, at, target.get(), pg.epoch()));

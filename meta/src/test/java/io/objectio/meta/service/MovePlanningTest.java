@@ -44,6 +44,7 @@ class MovePlanningTest {
     private List<String> racks = List.of("a", "a", "a", "a", "a", "a", "a", "a");
     private final List<Slot> slots = new ArrayList<>(IntStream.rangeClosed(1, 6).mapToObj(number -> Slot.of(disk(number))).toList());
     private int gone = 1;
+    private int objects = 10;
     private boolean complete;
 
     private static DiskId disk(int number) { return new DiskId(7, number); }
@@ -57,7 +58,7 @@ class MovePlanningTest {
                 .toList();
         PgRow group = new PgRow(PG, CodingScheme.RS_4_2, EPOCH, slots);
         return planning.plan(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks, List.of(group)),
-                _ -> List.of(new GroupLoss(gone, 0, 0, 10, 0)), (_, _) -> complete, wanted, seconds * SECOND);
+                _ -> List.of(new GroupLoss(gone, 0, 0, objects, 0)), (_, _) -> complete, wanted, seconds * SECOND);
     }
 
     @Test
@@ -78,6 +79,17 @@ class MovePlanningTest {
             assertThat(begin.to()).isIn(disk(7), disk(8));
             assertThat(begin.pgEpoch()).isEqualTo(EPOCH);
         });
+    }
+
+    @Test
+    @DisplayName("a group that was made on the first three hosts takes the fourth in while it is empty, and then rests")
+    void emptyGroupSpreadsOut() {
+        objects = 0;
+        assertThat(plan(0)).singleElement().isInstanceOfSatisfying(Command.BeginMove.class, begin -> {
+            assertThat(begin.to()).isIn(disk(7), disk(8));
+            slots.set(begin.slot(), Slot.of(begin.to()));
+        });
+        assertThat(plan(1)).isEmpty();
     }
 
     @Test
