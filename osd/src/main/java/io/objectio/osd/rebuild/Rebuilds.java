@@ -67,6 +67,7 @@ public final class Rebuilds implements Rebuilder {
     private final RebuildMemory memory;
     private final WriteFence fence;
     private final Calls calls;
+    private final SilentSources silent;
     private final ThreadPoolExecutor small = new ThreadPoolExecutor(SMALL_THREADS, SMALL_THREADS, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(), LowPriority.threads("rebuild-"));
     private final ThreadPoolExecutor single = new ThreadPoolExecutor(BLOBS_AT_ONCE, BLOBS_AT_ONCE, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
@@ -82,6 +83,7 @@ public final class Rebuilds implements Rebuilder {
         this.memory = memory;
         this.fence = fence;
         this.calls = new Calls(rpc, scheduler, CALL_DEADLINE);
+        this.silent = new SilentSources(scheduler);
         this.blobSums = new BlobSums(memory, rpc, scheduler);
         small.allowCoreThreadTimeOut(true);
         single.allowCoreThreadTimeOut(true);
@@ -175,13 +177,20 @@ public final class Rebuilds implements Rebuilder {
     /** endTurn: may be run twice. */
     private void alone(DiskStore store, Asked asked, long readBefore, Runnable endTurn) {
         try {
-            RebuildResult result = afterOthersOfTheBlob(store, asked.blob(), endTurn);
-            if (result.faults().stream().anyMatch(fault -> fault.kind() == RebuildResult.Kind.UNREACHABLE)) {
-                // A source that hangs would cost its deadline for one blob after the other.
+            RebuildBlob tried = silent.without(asked.blob());
+            RebuildResult result = afterOthersOfTheBlob(store, tried, endTurn);
+            long inVain = readBefore;
+            if (!tried.equals(asked.blob()) && result.targets().stream().anyMatch(TargetResult.Failed.class::isInstance)) {
+                tried = asked.blob();
+                inVain += result.bytesRead();
+                result = afterOthersOfTheBlob(store, tried, endTurn);
+            }
+            if (silent.learn(result)) {
+                // Where it cannot be done without, a source that hangs would cost its deadline for one blob after the other.
                 asked.turns().open();
             }
-            asked.result().complete(new RebuildResult(result.pg(), result.blob(), result.targets(), result.faults(),
-                    result.bytesRead() + readBefore, result.bytesWritten()));
+            asked.result().complete(SilentSources.told(new RebuildResult(result.pg(), result.blob(), result.targets(), result.faults(),
+                    result.bytesRead() + inVain, result.bytesWritten()), asked.blob(), tried));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             asked.result().completeExceptionally(e);
@@ -195,7 +204,8 @@ public final class Rebuilds implements Rebuilder {
     /** Small blobs of one scheme; those that do not come to their end so easily go on alone. */
     private void together(DiskStore store, List<Asked> some) {
         small.execute(() -> {
-            List<SmallBlob> blobs = some.stream().map(asked -> new SmallBlob(asked.blob(), (int) shardLength(asked.blob()))).toList();
+            List<SmallBlob> blobs = some.stream().map(asked -> new SmallBlob(silent.without(asked.blob()), (int) shardLength(asked.blob())))
+                    .toList();
             try {
                 smallOnes(store, blobs);
             } catch (InterruptedException e) {
@@ -206,7 +216,8 @@ public final class Rebuilds implements Rebuilder {
             for (int i = 0; i < some.size(); i++) {
                 Asked asked = some.get(i);
                 SmallBlob how = blobs.get(i);
-                how.result().ifPresentOrElse(asked.result()::complete, () -> alone(store, asked, how.bytesRead()));
+                how.result().map(result -> SilentSources.told(result, asked.blob(), how.asked())).ifPresentOrElse(asked.result()::complete,
+                        () -> alone(store, asked, how.bytesRead()));
             }
         });
     }

@@ -41,23 +41,20 @@ final class Sources {
     }
 
     /**
-     * The places to read for those shards: a copy of each where all have one, and otherwise k of different indexes, copies among them first,
-     * then in the order given, then damaged ones that are to be tried.
+     * The places to read for those shards: the first k of different indexes in the order given, filled up with damaged ones that are to be tried. Where each
+     * shard has a copy among those that are not damaged, only these.
      *
      * @throws RebuildFailed TOO_FEW_SOURCES
      */
     List<Place> choose(Set<Integer> wanted) throws RebuildFailed {
-        Map<Integer, Place> copies = new LinkedHashMap<>();
-        usable.stream().filter(place -> wanted.contains(place.index())).forEach(place -> copies.putIfAbsent(place.index(), place));
-        if (copies.size() == wanted.size()) {
-            return List.copyOf(copies.values());
-        }
         Map<Integer, Place> chosen = new LinkedHashMap<>();
-        copies.values().stream().limit(k).forEach(place -> chosen.put(place.index(), place));
         for (Place place : usable) {
             if (chosen.size() < k) {
                 chosen.putIfAbsent(place.index(), place);
             }
+        }
+        if (chosen.keySet().containsAll(wanted)) {
+            return chosen.values().stream().filter(place -> wanted.contains(place.index())).toList();
         }
         for (Place place : lastResort) {
             if (chosen.size() < k) {

@@ -114,7 +114,7 @@ class RebuildSourcesTest {
     void decodesWhereTheCopyIsRotten(int length) throws Exception {
         Blob blob = cluster.stored(1, length);
         cluster.damage(5, blob, 5);
-        RebuildResult result = cluster.one(6, cluster.wanted(blob, without(), cluster.at(5, 6)));
+        RebuildResult result = cluster.one(6, cluster.wanted(blob, List.of(5, 0, 1, 2, 3, 4), cluster.at(5, 6)));
         assertThat(only(result)).isInstanceOf(TargetResult.Placed.class);
         assertThat(result.faults()).extracting(SourceFault::index, SourceFault::kind).containsExactly(tuple(5, Kind.CORRUPT));
         cluster.assertHolds(6, blob, 5);

@@ -106,8 +106,11 @@ class RebuildTurnsTest {
     }
 
     @Test
-    void waitsForASilentSourceWithAllBlobsOfACallAtOnce() throws Exception {
-        List<RebuildBlob> blobs = largeBlobs(3);
+    void waitsForASilentSourceThatIsNeededWithAllBlobsOfACallAtOnce() throws Exception {
+        List<RebuildBlob> blobs = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            blobs.add(cluster.wanted(cluster.stored(i, LARGE, 1), without(1, 5), cluster.at(1, 6)));
+        }
         CompletableFuture<Message> deadline = new CompletableFuture<>();
         RpcException silence = new RpcException(RpcException.Code.CONNECTION_LOST, "silent");
         cluster.intercept = request -> {
@@ -120,8 +123,8 @@ class RebuildTurnsTest {
             // The first one finds it out; the others' wait ends only when the last of them has asked.
             return Optional.of(cell.shard().blob().counter() == 0 ? CompletableFuture.failedFuture(silence) : deadline);
         };
-
-        assertPlaced(cluster.send(6, blobs));
+        assertThat(((OsdResponse.Rebuilt) RebuildFixture.get(cluster.send(6, blobs))).results()).hasSize(3)
+                .allSatisfy(result -> assertThat(only(result)).isInstanceOf(TargetResult.Failed.class));
     }
 
     @Test

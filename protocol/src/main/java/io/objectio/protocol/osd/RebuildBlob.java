@@ -15,7 +15,7 @@ import java.util.List;
  * @param pgEpoch    of the group's row that the sender has; older than the OSD knows: STALE_EPOCH
  * @param shardCrcs  of the commit, one for each of the k + m shards; what is rebuilt must have them, and so must what it is rebuilt from
  * @param sources    where shards may be readable, those to ask first in front; several of one index are tried one after another. One with a
- *                   target's index is copied instead of decoded, if it can be read
+ *                   target's index is copied instead of decoded, if it can be read and is among the first k indexes
  * @param targets    where shards are to be, at least one; the first is on the disk of the request, and the OSD asked passes the others on. No
  *                   index twice
  */

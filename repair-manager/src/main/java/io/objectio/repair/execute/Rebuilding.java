@@ -24,11 +24,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Has OSDs make the shards of some plans, in batches for each disk, as fast as the gate lets them through. Waits on the caller's thread. */
@@ -233,16 +231,14 @@ final class Rebuilding {
         };
     }
 
-    /** A copy of the same index if one could be read, else the first k of the sources that had no fault: the order in which they are asked. Where those are too few, the damaged ones have given their good parts. */
+    /** The first k of the sources that had no fault, as they are asked in that order, or a copy that is among them. Where those are too few, the damaged ones have given their good parts. */
     private static List<Integer> used(BlobPlan plan, int index, List<SourceFault> faults, CodingScheme scheme) {
         List<Place> good = plan.sources().stream().filter(source -> faults.stream()
                 .noneMatch(fault -> fault.index() == source.index() && fault.disk().equals(source.disk()))).toList();
-        if (good.stream().anyMatch(source -> source.index() == index)) {
+        List<Integer> whole = good.stream().map(Place::index).distinct().limit(scheme.k()).sorted().toList();
+        if (whole.contains(index)) {
             return List.of(index);
         }
-        Set<Integer> wanted = plan.targets().stream().map(target -> target.place().index()).collect(Collectors.toSet());
-        List<Integer> whole = good.stream().map(Place::index).filter(source -> !wanted.contains(source)).distinct().limit(scheme.k())
-                .sorted().toList();
         if (whole.size() == scheme.k()) {
             return whole;
         }

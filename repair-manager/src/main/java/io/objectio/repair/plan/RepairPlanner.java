@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>A target never has another shard of the blob, now or by its slots. Sources are asked from the blob's own starting point on, so that many
- * blobs of a group load its disks alike; a disk that is not well comes last. Where the rows name too few, shards that they have as MISSING are looked
+ * blobs of a group load its disks alike; a copy comes first, and a disk that is not well last, also with a copy. Where the rows name too few, shards that they have as MISSING are looked
  * for at their homes: the word that one was lost may have come late, after it was made anew. Then on other disks: a move that gave up on a target which
  * was away has left its shards there.
  */
@@ -104,7 +104,7 @@ public final class RepairPlanner {
                 }
             }
         }
-        List<Place> sources = sources(blob, doubted);
+        List<Place> sources = sources(blob, doubted, targets);
         targets.forEach(target -> sources.remove(target.place()));
         return new BlobPlan(blob, sources, away(blob, sources, targets), targets, stuck);
     }
@@ -150,7 +150,7 @@ public final class RepairPlanner {
         }
     }
 
-    private List<Place> sources(RepairBlob blob, Set<Integer> doubted) {
+    private List<Place> sources(RepairBlob blob, Set<Integer> doubted, List<Target> targets) {
         List<Place> sources = new ArrayList<>();
         int shards = group.slots().size();
         int start = firstSource(blob);
@@ -168,12 +168,22 @@ public final class RepairPlanner {
             }
             disks.stream().filter(map::readable).filter(disk -> address(disk).isPresent()).forEach(disk -> sources.add(place(index, disk)));
         }
-        sources.sort(Comparator.comparing(source -> !good(source.disk())));
+        sources.sort(Comparator.<Place>comparingInt(source -> reluctance(source.disk()))
+                .thenComparing(source -> targets.stream().noneMatch(target -> target.place().index() == source.index())));
         if (sources.stream().map(Place::index).distinct().count() < group.scheme().k()) {
             missingAtHome(blob, sources);
             missingElsewhere(blob, sources);
         }
         return sources;
+    }
+
+    /** Four shards from disks that are well come sooner than one from a disk that is slow or hangs (docs/decisions/0020). */
+    private int reluctance(DiskId disk) {
+        return switch (map.disk(disk).map(DiskRow::state).orElse(DiskState.AWAY)) {
+            case HEALTHY, FULL, DRAINING -> 0;
+            case SUSPECT -> 1;
+            case FAILED, AWAY -> 2;
+        };
     }
 
     private void missingAtHome(RepairBlob blob, List<Place> sources) {
@@ -202,7 +212,7 @@ public final class RepairPlanner {
         return false;
     }
 
-    /** Does the disk count as having what the state says, and is it worth asking first? */
+    /** Does the disk count as having what the state says? */
     private boolean good(DiskId disk) {
         return map.readable(disk) && map.disk(disk).filter(row -> row.state() != DiskState.FAILED).isPresent();
     }

@@ -128,6 +128,17 @@ class RepairPlannerTest {
     }
 
     @Test
+    @DisplayName("S13: a copy is asked first where its disk is well, and after all others where it is not")
+    void aCopyComesFirstUnlessItsDiskIsIll() {
+        slots.set(4, Slot.moving(disk(5), disk(7)));
+        states.put(5, DiskState.DRAINING);
+        assertThat(sources(planner().plan(blob(6), Set.of(), true))).containsExactly(4, 0, 1, 2, 3, 5);
+        states.put(5, DiskState.FAILED);
+        states.put(2, DiskState.SUSPECT);
+        assertThat(sources(planner().plan(blob(6), Set.of(), true))).containsExactly(0, 2, 3, 5, 1, 4);
+    }
+
+    @Test
     void failedDisksAreAskedLast() {
         states.put(1, DiskState.FAILED);
 
