@@ -78,8 +78,8 @@ final class StoreUpkeep {
         String why = "an I/O hangs for more than " + config.failures().ioDeadline().toSeconds() + " s";
         parts.health().report(DiskEvent.HUNG, why);
         parts.log().giveUp(why);
-        parts.reads().giveUpRunning(why);
-        parts.backgroundReads().giveUpRunning(why);
+        parts.reads().giveUp(why);
+        parts.backgroundReads().giveUp(why);
         writes.answerHung(why);
     }
 

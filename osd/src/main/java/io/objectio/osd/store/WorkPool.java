@@ -26,9 +26,17 @@ final class WorkPool implements AutoCloseable {
 
     private record Running(long since, Consumer<String> giveUp) {}
 
+    /** Work whose caller waits for an answer. */
+    private record Call(Runnable work, Consumer<String> giveUp) implements Runnable {
+        @Override
+        public void run() { work.run(); }
+    }
+
     private final Ticker ticker;
     private final ThreadPoolExecutor executor;
     private final ConcurrentHashMap<Thread, Running> running = new ConcurrentHashMap<>();
+    /** Why all threads were given up, until one of them comes back. */
+    private volatile Optional<String> allHang = Optional.empty();
 
     WorkPool(String name, int threads, int maxQueued, Ticker ticker) {
         this(threads, maxQueued, ticker, Thread.ofPlatform().name(name + "-", 0).daemon().factory());
@@ -49,10 +57,15 @@ final class WorkPool implements AutoCloseable {
 
     /** Runs the work and completes with what it returns, or with what hung makes of the reason when it is given up; empty if the queue is full. */
     <T> Optional<CompletableFuture<T>> submit(Supplier<T> work, Function<String, T> hung) {
+        Optional<String> inVain = allHang;
+        if (inVain.isPresent() && allAtWork()) {
+            return Optional.of(CompletableFuture.completedFuture(hung.apply(inVain.get())));
+        }
         CompletableFuture<T> result = new CompletableFuture<>();
+        Consumer<String> giveUp = why -> result.complete(hung.apply(why));
         try {
-            executor.execute(() -> {
-                running.put(Thread.currentThread(), new Running(ticker.nanos(), why -> result.complete(hung.apply(why))));
+            executor.execute(new Call(() -> {
+                running.put(Thread.currentThread(), new Running(ticker.nanos(), giveUp));
                 try {
                     T value = work.get();
                     if (!result.complete(value)) {
@@ -63,8 +76,9 @@ final class WorkPool implements AutoCloseable {
                     throw e;
                 } finally {
                     running.remove(Thread.currentThread());
+                    allHang = Optional.empty();
                 }
-            });
+            }, giveUp));
             return Optional.of(result);
         } catch (RejectedExecutionException e) {
             return Optional.empty();
@@ -97,8 +111,18 @@ final class WorkPool implements AutoCloseable {
         return running.values().stream().map(Running::since).min(Long::compare);
     }
 
-    /** Answers the callers of all that runs now. */
-    void giveUpRunning(String why) {
+    private boolean allAtWork() { return running.size() == executor.getMaximumPoolSize(); }
+
+    /** Answers the callers of all that runs now. Where no thread is left, also those that wait for one, and new ones at once. */
+    void giveUp(String why) {
+        if (allAtWork()) {
+            allHang = Optional.of(why);
+            for (Runnable queued : executor.getQueue()) {
+                if (queued instanceof Call call && executor.remove(call)) {
+                    call.giveUp().accept(why);
+                }
+            }
+        }
         running.values().forEach(one -> one.giveUp().accept(why));
     }
 

@@ -8,7 +8,9 @@ import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.segment.LogConfig;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +85,28 @@ class HungDiskTest extends FaultyStoreFixture {
         store.close();
         disk.assertNothingOpen();
         assertThat(memory.inUse()).as("a read that comes back late gives its memory back").isZero();
+    }
+
+    @Test
+    @DisplayName("S5: reads that wait behind hung ones are answered at the deadline too, and later ones at once: rebuilds would wait for ever")
+    void whoWaitsBehindHungReadsIsAnswered() throws Exception {
+        try (DiskStore store = open()) {
+            assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
+            disk.hangOnlyReads();
+            try {
+                List<CompletableFuture<ShardVerification>> asked = Stream.generate(() -> store.verify(Shards.id(1))).limit(20).toList();
+                await().until(() -> {
+                    if (disk.hangs("back-")) {
+                        passTheDeadline(store);
+                    }
+                    return asked.stream().allMatch(CompletableFuture::isDone);
+                });
+                assertThat(store.verify(Shards.id(1))).isCompletedWithValueMatching(ShardVerification.Unavailable.class::isInstance);
+            } finally {
+                disk.resume();
+            }
+            await().until(() -> verify(store, 1) instanceof ShardVerification.Intact);
+        }
     }
 
     @Test
