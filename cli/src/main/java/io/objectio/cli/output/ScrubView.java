@@ -53,7 +53,7 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
                         : sum(ScrubStatus::blobsChecked) > 0 ? ", all as committed" : ""));
         values.put("Limit", known().stream().map(ScrubStatus::bytesPerSecond).max(Long::compare)
                 .map(limit -> Units.bytes(limit) + "/s for each disk").orElse(Units.UNKNOWN));
-        values.put("ETA", etaMillis().map(Units::span).orElse(Units.UNKNOWN));
+        values.put("ETA", etaMillis().map(millis -> Units.span(millis) + " at that limit").orElse(Units.UNKNOWN));
         List<String> lines = new ArrayList<>();
         lines.add("SCRUB STATUS");
         lines.addAll(Printer.labelled(values));

@@ -55,7 +55,7 @@ class ScrubCommandsTest {
                 Damaged:    2 shards, given to repair: repair status
                 Blobs:      80 read whole, all as committed
                 Limit:      50.0MB/s for each disk
-                ETA:        20m
+                ETA:        20m at that limit
 
                 DISK        SCRUB     DONE  CHECKED   DAMAGED  LAST PASS  NEXT      OSD
                 /srv/disk1  running   40%   5,432     2        7d ago     in 1d 6h  osd1

@@ -73,8 +73,11 @@ final class DiskScrub {
 
     DiskStore store() { return store; }
 
-    /** Reads what the disk has noted; done when orders are taken. */
-    CompletableFuture<Void> load() {
+    /** Reads what the disk has noted, once: it may hang later. Done when orders are taken. */
+    synchronized CompletableFuture<Void> load() {
+        if (loaded) {
+            return CompletableFuture.completedFuture(null);
+        }
         return store.note(NOTE).thenAccept(found -> {
             synchronized (this) {
                 // an order that came first is not undone

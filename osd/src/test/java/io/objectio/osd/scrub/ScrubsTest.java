@@ -377,6 +377,21 @@ class ScrubsTest {
         }
     }
 
+    @Test
+    @DisplayName("S62: the status of a scrub does not wait for a disk that hangs")
+    void tellsItsStatusWhileTheDiskHangs() throws Exception {
+        try (DiskStore store = formatted(); Scrubs scrubs = scrubs(store, 1 << 20)) {
+            order(scrubs, store, ScrubOrder.START);
+            awaitEnd(scrubs, store);
+            disk.hangReads();
+            try {
+                assertThat(order(scrubs, store, ScrubOrder.STATUS).passes()).isEqualTo(1);
+            } finally {
+                disk.resume();
+            }
+        }
+    }
+
     private void assertFindsOneFlip(DiskStore store, Path file, byte[] good, int place) throws Exception {
         found.clear();
         byte[] bad = good.clone();
