@@ -102,6 +102,25 @@ class HealsByItselfIT {
     }
 
     @Test
+    @Tag("long")
+    @DisplayName("S5, S10: a disk hangs for good while another one is rebuilt; both are made anew, and nothing waits for the one that hangs")
+    void healsBesideADiskThatHangs() throws Exception {
+        Path data = folder.resolve("data");
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
+            client.createBucket(request -> request.bucket(BUCKET));
+            byte[] bytes = Deterministic.bytes("alone in its blob", 70_000);
+            IntStream.range(0, 3000).parallel().forEach(
+                    i -> client.putObject(request -> request.bucket(BUCKET).key("object" + i), RequestBody.fromBytes(bytes)));
+            assertThat(OperatorCli.run(store, "test", "fail-disk", "osd3", "disk5", "--mode", "hang", "--duration", "1h").exitCode())
+                    .isZero();
+            long failed = Ticker.system().nanos();
+            Files.move(data.resolve("disk1"), data.resolve("disk1.gone"));
+            RepairFigures.awaitLoss(store, "disk5", WHOLE_WITHIN);
+            wholeWithin(store, failed, WHOLE_WITHIN);
+        }
+    }
+
+    @Test
     @DisplayName("R9: a shard that a reader finds damaged is mended in place without anyone asking")
     void mendsWhatReadersFind() throws Exception {
         Path data = folder.resolve("data");
