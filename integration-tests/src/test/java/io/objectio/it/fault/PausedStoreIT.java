@@ -9,7 +9,6 @@ import io.objectio.it.cluster.StandaloneProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -32,10 +31,7 @@ class PausedStoreIT {
     void storeServesOnAfterAPauseWithoutAnElection() throws Exception {
         try (StandaloneProcess store = StandaloneProcess.start(folder.resolve("data")); S3Client client = Clients.aws(store)) {
             client.createBucket(request -> request.bucket("paused"));
-            store.freeze();
-            assertThat(store.endsWithin(PAUSE)).as("it only stands still").isFalse();
-            store.signal("CONT");
-            await().atMost(30, TimeUnit.SECONDS).until(() -> store.text().contains("Detected pause in JVM"));
+            pauseUntilRatisNotices(store);
             for (int i = 0; i < 30; i++) {
                 String key = "k" + i;
                 client.putObject(request -> request.bucket("paused").key(key), RequestBody.fromBytes(Deterministic.bytes(key, 1000)));
@@ -43,6 +39,18 @@ class PausedStoreIT {
             assertThat(store.text().lines().filter(line -> line.contains("leading the metadata group"))).as(store.text()).hasSize(1);
             assertThat(store.text()).doesNotContain("leadership was lost", "no leader is known");
             assertThat(store.stop()).isZero();
+        }
+    }
+
+    /** Ratis tells a pause by how long one of its threads oversleeps, so it misses one that begins while that thread is awake: 5 of 1,525 on a busy host. */
+    private static void pauseUntilRatisNotices(StandaloneProcess store) throws Exception {
+        int before = store.text().length();
+        for (int pauses = 0; !store.text().substring(before).contains("Detected pause in JVM"); pauses++) {
+            assertThat(pauses).as(store::text).isLessThan(5);
+            store.freeze();
+            assertThat(store.endsWithin(PAUSE)).as(store::text).isFalse();
+            store.signal("CONT");
+            assertThat(store.endsWithin(Duration.ofSeconds(1))).as(store::text).isFalse();
         }
     }
 
