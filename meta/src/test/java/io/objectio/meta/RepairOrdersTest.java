@@ -96,7 +96,7 @@ class RepairOrdersTest {
     void repairOfAnObjectIsRefusedWhilePaused() throws Exception {
         store.putObject(store.createBucket(1, "photos"), "a", 2);
         store.ask(new AdminRequest.RepairControl(RepairAction.PAUSE, 0));
-        assertThat(store.refusal(new AdminRequest.RepairObject("photos", "a")))
+        assertThat(store.refusal(new AdminRequest.RepairObject("photos", "a", Optional.empty())))
                 .isInstanceOfSatisfying(MetaResponse.Failed.class, failed -> assertThat(failed.error()).isEqualTo(MetaError.REPAIR_PAUSED));
     }
 }

@@ -17,6 +17,7 @@ import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.ShardHealth;
 import io.objectio.protocol.meta.Condition;
 import io.objectio.protocol.meta.Extent;
+import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
@@ -72,14 +73,8 @@ class VerifyTest {
     }
 
     private List<FakeOsd.Key> putObject(PgRow pg, BucketId bucket) throws Exception {
-        BlobId blob = new BlobId(session, 1);
-        List<WrittenBlob.Place> places = IntStream.range(0, 6)
-                .mapToObj(i -> new WrittenBlob.Place(i, pg.slots().get(i).current(), Incarnation.of(1, 1))).toList();
-        WrittenBody body = new WrittenBody(new InstanceId(session.value(), 1), List.of(new Extent(0, pg.id(), blob, 0, 40)),
-                List.of(new WrittenBlob(pg.id(), blob, 40, 99, CRCS, places)));
-        ObjectHead head = new ObjectHead(40, "abc", Map.of(), Map.of(), Optional.empty(), "STANDARD", 0);
-        assertThat(fixture.submit(meta, session, 2, new Mutation.CommitObject(bucket, new ObjectKey("key"), head, body, Condition.NONE)))
-                .isInstanceOf(MutationAnswer.Committed.class);
+        putBlobs(pg, bucket, 2, 1, 40);
+        BlobId blob = new BlobId(session, 2000);
         List<FakeOsd.Key> keys = IntStream.range(0, 6)
                 .mapToObj(i -> new FakeOsd.Key(pg.slots().get(i).current(), new ShardId(pg.id(), blob, i))).toList();
         for (int i = 0; i < 6; i++) {
@@ -94,18 +89,54 @@ class VerifyTest {
         BucketId bucket = fixture.createBucket(meta, session, 1, "photos");
         List<FakeOsd.Key> keys = putObject(pg, bucket);
         AdminResponse.ObjectVerified good = (AdminResponse.ObjectVerified) fixture.ask(meta,
-                new AdminRequest.VerifyObject("photos", "key"));
+                new AdminRequest.VerifyObject("photos", "key", Optional.empty()));
         assertThat(good.k()).isEqualTo(4);
         assertThat(good.shards()).hasSize(6)
                 .allMatch(shard -> shard.health() == ShardHealth.OK && shard.expectedCrc() == shard.actualCrc());
         osd.crcs.put(keys.get(1), 77);
         osd.crcs.remove(keys.get(4));
-        AdminResponse.ObjectVerified bad = (AdminResponse.ObjectVerified) fixture.ask(meta, new AdminRequest.VerifyObject("photos", "key"));
+        AdminResponse.ObjectVerified bad = (AdminResponse.ObjectVerified) fixture.ask(meta,
+                new AdminRequest.VerifyObject("photos", "key", Optional.empty()));
         assertThat(bad.shards()).extracting(AdminResponse.VerifiedShard::health).containsExactly(ShardHealth.OK, ShardHealth.CORRUPT,
                 ShardHealth.OK, ShardHealth.OK, ShardHealth.MISSING, ShardHealth.OK);
         assertThat(givenToRepair()).as("object repair is to say what it mends").isEmpty();
-        assertThat(fixture.ask(meta, new AdminRequest.VerifyObject("photos", "none"))).isInstanceOf(MetaResponse.Failed.class);
-        assertThat(fixture.ask(meta, new AdminRequest.VerifyObject("none", "key"))).isInstanceOf(MetaResponse.Failed.class);
+        assertThat(fixture.ask(meta, new AdminRequest.VerifyObject("photos", "none", Optional.empty())))
+                .isInstanceOf(MetaResponse.Failed.class);
+        assertThat(fixture.ask(meta, new AdminRequest.VerifyObject("none", "key", Optional.empty())))
+                .isInstanceOf(MetaResponse.Failed.class);
+    }
+
+    /** Of so many blobs of that length, which no disk has. */
+    private void putBlobs(PgRow pg, BucketId bucket, int command, int count, int length) throws Exception {
+        List<WrittenBlob.Place> places = IntStream.range(0, 6)
+                .mapToObj(i -> new WrittenBlob.Place(i, pg.slots().get(i).current(), Incarnation.of(1, 1))).toList();
+        List<Extent> extents = IntStream.range(0, count)
+                .mapToObj(i -> new Extent((long) i * length, pg.id(), new BlobId(session, command * 1000L + i), 0, length)).toList();
+        WrittenBody body = new WrittenBody(new InstanceId(session.value(), command), extents,
+                extents.stream().map(extent -> new WrittenBlob(pg.id(), extent.blob(), length, 99, CRCS, places)).toList());
+        ObjectHead head = new ObjectHead((long) count * length, "abc", Map.of(), Map.of(), Optional.empty(), "STANDARD", 0);
+        assertThat(
+                fixture.submit(meta, session, command, new Mutation.CommitObject(bucket, new ObjectKey("key"), head, body, Condition.NONE)))
+                .isInstanceOf(MutationAnswer.Committed.class);
+    }
+
+    @Test
+    @DisplayName("S63: a large object is verified a GiB at a time, each blob once, and not mixed with what overwrites it")
+    void verifiesALargeObjectInSlices() throws Exception {
+        PgRow pg = fixture.awaitGroups(meta).pgs().getFirst();
+        BucketId bucket = fixture.createBucket(meta, session, 1, "photos");
+        putBlobs(pg, bucket, 2, 33, 32 << 20);
+
+        var first = (AdminResponse.ObjectVerified) fixture.ask(meta, new AdminRequest.VerifyObject("photos", "key", Optional.empty()));
+        AdminRequest.VerifyObject rest = new AdminRequest.VerifyObject("photos", "key", first.next());
+        var last = (AdminResponse.ObjectVerified) fixture.ask(meta, rest);
+
+        assertThat(first.shards()).hasSize(32 * 6);
+        assertThat(last.shards()).hasSize(6).allMatch(shard -> shard.blob() == 32);
+        assertThat(last.next()).isEmpty();
+        putBlobs(pg, bucket, 3, 1, 40);
+        assertThat(fixture.ask(meta, rest)).isInstanceOfSatisfying(MetaResponse.Failed.class,
+                failed -> assertThat(failed.error()).isEqualTo(MetaError.SOURCE_CHANGED));
     }
 
     @Test

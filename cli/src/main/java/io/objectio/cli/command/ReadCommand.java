@@ -31,11 +31,14 @@ abstract class ReadCommand implements Callable<Integer> {
 
     abstract View ask(MetaLink meta) throws CliFailure;
 
+    /** Each answer is waited for so long at least, whatever --timeout says. */
+    Duration patience() { return Duration.ZERO; }
+
     @Override
     public Integer call() throws CliFailure, InterruptedException {
         Duration every = watch;
         if (every == null) {
-            return session.show(session.ask(this::ask));
+            return session.show(session.askPatiently(patience(), this::ask));
         }
         Surroundings around = session.around();
         while (true) {
@@ -53,7 +56,7 @@ abstract class ReadCommand implements Callable<Integer> {
     private int round(Duration every) throws CliFailure {
         Surroundings around = session.around();
         try {
-            View view = session.ask(this::ask);
+            View view = session.askPatiently(patience(), this::ask);
             head(every);
             return session.show(view);
         } catch (CliFailure failure) {

@@ -51,7 +51,7 @@ class CommandLineToolTest {
     @CsvSource({"NO_SUCH_BUCKET,6,OIO-4001", "NO_SUCH_KEY,6,OIO-4002", "NO_QUORUM,3,OIO-3001", "NOT_AUTHORISED,5,OIO-5001",
             "BAD_REQUEST,4,OIO-3005"})
     void answersOfFailureHaveCodesAndExitCodes(MetaError error, int exit, String id) {
-        console.store.answer(new AdminRequest.VerifyObject("b", "k"), new MetaResponse.Failed(error, "the reason"));
+        console.store.answer(new AdminRequest.VerifyObject("b", "k", Optional.empty()), new MetaResponse.Failed(error, "the reason"));
 
         assertThat(console.ask("object", "verify", "b/k")).isEqualTo(exit);
         assertThat(console.err).startsWith("objectio-cli: the reason  [" + id + "]\n");

@@ -211,8 +211,8 @@ class RepairCommandsTest {
         for (RepairedShard shard : shards) {
             all.set(shard.index(), shard);
         }
-        console.store.answer(new AdminRequest.RepairObject("bucket", "key"),
-                new AdminResponse.ObjectRepaired("bucket", "key", 4, 2, healthy, all));
+        console.store.answer(new AdminRequest.RepairObject("bucket", "key", Optional.empty()),
+                new AdminResponse.ObjectRepaired("bucket", "key", 4, 2, healthy, all, Optional.empty()));
         return console.ask("object", "repair", "bucket/key");
     }
 

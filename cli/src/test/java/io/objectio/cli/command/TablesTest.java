@@ -6,12 +6,14 @@ import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.AccountId;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.Disk;
 import io.objectio.protocol.admin.AdminResponse.ShardHealth;
 import io.objectio.protocol.admin.AdminResponse.VerifiedShard;
+import io.objectio.protocol.admin.ObjectCursor;
 import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.DiskPace;
 import io.objectio.protocol.meta.MetaRequest;
@@ -396,9 +398,24 @@ class TablesTest {
     }
 
     private int verify(List<VerifiedShard> shards) {
-        console.store.answer(new AdminRequest.VerifyObject("bucket", "dir/key"),
-                new AdminResponse.ObjectVerified("bucket", "dir/key", 100, 4, 2, shards));
+        console.store.answer(new AdminRequest.VerifyObject("bucket", "dir/key", Optional.empty()),
+                new AdminResponse.ObjectVerified("bucket", "dir/key", 100, 4, 2, shards, Optional.empty()));
         return console.ask("object", "verify", "bucket/dir/key");
+    }
+
+    @Test
+    @DisplayName("S63: the verdict on a large object is of all its slices")
+    void objectVerifyInSlices() {
+        Optional<ObjectCursor> half = Optional.of(new ObjectCursor(new InstanceId(1, 1), 1L << 30, 2L << 30, 1));
+        console.store.answer(new AdminRequest.VerifyObject("bucket", "key", Optional.empty()),
+                new AdminResponse.ObjectVerified("bucket", "key", 2L << 30, 4, 2, shards(0, ShardHealth.OK), half));
+        console.store.answer(new AdminRequest.VerifyObject("bucket", "key", half),
+                new AdminResponse.ObjectVerified("bucket", "key", 2L << 30, 4, 2, shards(1, ShardHealth.CORRUPT), Optional.empty()));
+
+        assertThat(console.ask("object", "verify", "bucket/key")).isEqualTo(8);
+
+        assertThat(console.out).contains("5 healthy shards available in blob 2, the weakest of 2");
+        assertThat(console.err).contains("50% (1,024 of 2,048 MiB)");
     }
 
     @Test

@@ -120,7 +120,7 @@ final class AdminService implements AutoCloseable {
             case AdminRequest.ListDisks(var osd) -> reads.view(reader -> listDisks(reader, osd)).join();
             case AdminRequest.GetMetaStatus _ -> groupReport.own();
             case AdminRequest.GetClusterStatus _ -> reads.view(this::clusterStatus).join();
-            case AdminRequest.VerifyObject(var bucket, var key) -> verifier.object(bucket, key);
+            case AdminRequest.VerifyObject(var bucket, var key, var from) -> verifier.object(bucket, key, from);
             case AdminRequest.VerifyFull(var cursor) -> verifier.page(cursor);
             case AdminRequest.Reconcile asked -> reconciler.next(asked);
             case AdminRequest.AddUser(var name, var policy) -> addUser(name, policy);

@@ -6,7 +6,6 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.config.ByteRate;
 import io.objectio.common.id.CodingScheme;
-import io.objectio.common.id.ObjectKey;
 import io.objectio.common.placement.SpreadBound;
 import io.objectio.common.placement.TargetPlanner;
 import io.objectio.meta.command.Command;
@@ -16,6 +15,7 @@ import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminRequest.RepairScope;
 import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.admin.ObjectCursor;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -38,7 +38,7 @@ import java.util.function.Function;
 
 /** Repair as operators see it: its figures, its list, and what they tell it to do. Blocking: for virtual threads. */
 final class RepairAdmin {
-    private static final Duration OBJECT_WITHIN = Duration.ofSeconds(60);
+    private static final Duration OBJECT_WITHIN = Duration.ofMinutes(2);
     private static final int TRIES = 5;
 
     private final FreshReads reads;
@@ -62,7 +62,7 @@ final class RepairAdmin {
             case AdminRequest.ListLostObjects(var after) -> reads.view(reader -> LostObjects.page(reader, cache.map(reader), after)).join();
             case AdminRequest.RepairControl(var action, var bytesPerSecond) -> control(action, bytesPerSecond);
             case AdminRequest.StartRepair(var scope) -> start(scope);
-            case AdminRequest.RepairObject(var bucket, var key) -> object(bucket, key);
+            case AdminRequest.RepairObject(var bucket, var key, var from) -> object(bucket, key, from);
         };
     }
 
@@ -225,21 +225,22 @@ final class RepairAdmin {
 
     // ---- one object
 
-    private record Found(List<BlobRow> blobs, ClusterMap map) {}
-
-    private Message object(String bucketName, String key) {
+    private Message object(String bucket, String key, Optional<ObjectCursor> from) {
         if (reads.view(MetaReader::repairSettings).join().paused()) {
             return new MetaResponse.Failed(MetaError.REPAIR_PAUSED,
                     "repair is paused, nothing was looked at; `objectio-cli repair resume` first");
         }
-        Object looked = reads.<Object>view(reader -> lookup(reader, bucketName, key)).join();
-        if (!(looked instanceof Found found)) {
-            return (Message) looked;
-        }
+        return switch (reads.view(reader -> ObjectSlice.of(reader, cache.map(reader), bucket, key, from)).join()) {
+            case ObjectSlice.Refused(var answer) -> answer;
+            case ObjectSlice.Blobs slice -> repair(bucket, key, slice);
+        };
+    }
+
+    private Message repair(String bucket, String key, ObjectSlice.Blobs found) {
         List<CheckedBlob> blobs = found.blobs().stream().map(row -> RepairPasses.whole(found.map(), row)).toList();
         List<RepairReport.Shard> shards;
         try {
-            shards = desk.check(blobs).get(OBJECT_WITHIN.toSeconds() + blobs.size(), TimeUnit.SECONDS);
+            shards = desk.check(blobs).get(OBJECT_WITHIN.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException | CancellationException | ExecutionException e) {
             return new MetaResponse.Failed(MetaError.NO_QUORUM,
                     "no repair manager has done it within " + OBJECT_WITHIN.toSeconds() + " s; `objectio-cli repair status` says why");
@@ -247,21 +248,10 @@ final class RepairAdmin {
             Thread.currentThread().interrupt();
             return new MetaResponse.Failed(MetaError.NO_QUORUM, "this metadata node stops");
         }
-        return repaired(bucketName, key, found, shards);
+        return repaired(bucket, key, found, shards);
     }
 
-    private Object lookup(MetaReader reader, String bucketName, String key) {
-        if (!(reader.answer(new MetaRequest.GetBucket(bucketName)) instanceof MetaResponse.BucketFound(var bucket))) {
-            return new MetaResponse.Failed(MetaError.NO_SUCH_BUCKET, "no bucket " + bucketName);
-        }
-        MetaResponse looked = reader
-                .answer(new MetaRequest.Lookup(bucket.id(), new ObjectKey(key), Optional.of(MetaRequest.ByteRange.ALL)));
-        return looked instanceof MetaResponse.ObjectFound object
-                ? new Found(WholeObject.of(reader, object).blobs(), cache.map(reader))
-                : looked;
-    }
-
-    private Message repaired(String bucket, String key, Found found, List<RepairReport.Shard> shards) {
+    private Message repaired(String bucket, String key, ObjectSlice.Blobs found, List<RepairReport.Shard> shards) {
         ClusterMap map = reads.view(cache::map).join();
         List<AdminResponse.RepairedShard> entries = new ArrayList<>();
         int k = 0;
@@ -276,11 +266,13 @@ final class RepairAdmin {
                 Optional<RepairReport.Shard> told = shards.stream().filter(one -> one.blob().equals(row.blob()) && one.index() == shard)
                         .findFirst();
                 Optional<DiskRow> disk = told.flatMap(RepairReport.Shard::disk).flatMap(map::disk);
-                entries.add(new AdminResponse.RepairedShard(number, index, told.map(RepairReport.Shard::sources).orElse(List.of()),
+                entries.add(new AdminResponse.RepairedShard(found.firstNumber() + number, index,
+                        told.map(RepairReport.Shard::sources).orElse(List.of()),
                         disk.map(one -> one.osd().name()).orElse(""), disk.map(DiskRow::path).orElse(""),
                         told.map(RepairReport.Shard::problem).orElse("the repair manager said nothing of it; try again")));
             }
         }
-        return new AdminResponse.ObjectRepaired(bucket, key, k, m, entries.stream().allMatch(entry -> entry.problem().isEmpty()), entries);
+        return new AdminResponse.ObjectRepaired(bucket, key, k, m, entries.stream().allMatch(entry -> entry.problem().isEmpty()), entries,
+                found.next());
     }
 }

@@ -8,7 +8,6 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
-import io.objectio.common.id.ObjectKey;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
@@ -16,9 +15,9 @@ import io.objectio.meta.command.Command.DamagedShard;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.ShardHealth;
+import io.objectio.protocol.admin.ObjectCursor;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaError;
-import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.BlobRow;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
@@ -78,46 +77,26 @@ final class Verifier {
 
     // ---- one object
 
-    Message object(String bucketName, String key) { return reads.view(reader -> objectRows(reader, bucketName, key)).join().checked(this); }
-
-    private sealed interface ObjectRows {
-        Message checked(Verifier verifier);
-
-        record Refused(MetaResponse answer) implements ObjectRows {
-            @Override
-            public Message checked(Verifier verifier) { return answer; }
-        }
-
-        record Rows(String bucket, String key, long size, ClusterMap map, List<BlobRow> blobs) implements ObjectRows {
-            @Override
-            public Message checked(Verifier verifier) { return verifier.checkObject(this); }
-        }
+    Message object(String bucket, String key, Optional<ObjectCursor> from) {
+        return switch (reads.view(reader -> ObjectSlice.of(reader, cache.map(reader), bucket, key, from)).join()) {
+            case ObjectSlice.Refused(var answer) -> answer;
+            case ObjectSlice.Blobs slice -> checkObject(bucket, key, slice);
+        };
     }
 
-    private ObjectRows objectRows(MetaReader reader, String bucketName, String key) {
-        if (!(reader.answer(new MetaRequest.GetBucket(bucketName)) instanceof MetaResponse.BucketFound(var bucket))) {
-            return new ObjectRows.Refused(new MetaResponse.Failed(MetaError.NO_SUCH_BUCKET, "no bucket " + bucketName));
-        }
-        MetaResponse looked = reader
-                .answer(new MetaRequest.Lookup(bucket.id(), new ObjectKey(key), Optional.of(MetaRequest.ByteRange.ALL)));
-        return looked instanceof MetaResponse.ObjectFound found
-                ? new ObjectRows.Rows(bucketName, key, found.version().head().size(), cache.map(reader),
-                        WholeObject.of(reader, found).blobs())
-                : new ObjectRows.Refused(looked);
-    }
-
-    private Message checkObject(ObjectRows.Rows rows) {
+    private Message checkObject(String bucket, String key, ObjectSlice.Blobs rows) {
         List<Expected> expected = expected(rows.map(), rows.blobs());
         Map<ShardId, Found> found = check(rows.map(), expected);
         List<AdminResponse.VerifiedShard> shards = expected.stream().map(shard -> {
             Found what = found.getOrDefault(shard.shard(), new Found(ShardHealth.UNREACHABLE, 0, "no answer"));
             Optional<DiskRow> disk = shard.disk().flatMap(rows.map()::disk);
-            return new AdminResponse.VerifiedShard(shard.blob(), shard.shard().index(), what.health(), shard.crc(), what.crc(),
+            return new AdminResponse.VerifiedShard(rows.firstNumber() + shard.blob(), shard.shard().index(), what.health(), shard.crc(),
+                    what.crc(),
                     disk.map(row -> row.osd().name()).orElse(""), disk.map(DiskRow::path).orElse(""), what.detail());
         }).toList();
         int k = rows.blobs().isEmpty() ? 0 : rows.map().pg(rows.blobs().getFirst().pg()).map(pg -> pg.scheme().k()).orElse(0);
         int m = rows.blobs().isEmpty() ? 0 : rows.map().pg(rows.blobs().getFirst().pg()).map(pg -> pg.scheme().m()).orElse(0);
-        return new AdminResponse.ObjectVerified(rows.bucket(), rows.key(), rows.size(), k, m, shards);
+        return new AdminResponse.ObjectVerified(bucket, key, rows.size(), k, m, shards, rows.next());
     }
 
     // ---- everything, in pages

@@ -23,8 +23,11 @@ public sealed interface AdminRequest extends Message {
     /** Answer: ClusterStatus. */
     record GetClusterStatus() implements AdminRequest {}
 
-    /** Reads and checks every shard of an object. Answer: ObjectVerified, or Failed NO_SUCH_BUCKET / NO_SUCH_KEY. */
-    record VerifyObject(String bucket, String key) implements AdminRequest {}
+    /**
+     * Reads and checks every shard of a slice of an object. from: empty at first, then what the last answer said. Answer: ObjectVerified, or Failed
+     * NO_SUCH_BUCKET / NO_SUCH_KEY / SOURCE_CHANGED.
+     */
+    record VerifyObject(String bucket, String key, Optional<ObjectCursor> from) implements AdminRequest {}
 
     /**
      * Checks a page of all blobs (every shard read and compared), then, after the last blob, compares each disk's inventory with the metadata.
@@ -112,10 +115,10 @@ public sealed interface AdminRequest extends Message {
     }
 
     /**
-     * Reads every shard of an object, rebuilds those that are not good and waits for it. Answer: ObjectRepaired, or Failed NO_SUCH_BUCKET /
-     * NO_SUCH_KEY, or NO_QUORUM where no repair manager did it in a minute.
+     * As {@link VerifyObject}, but rebuilds the shards that are not good and waits for it. Answer: ObjectRepaired, the same failures, or NO_QUORUM where
+     * no repair manager did it in two minutes.
      */
-    record RepairObject(String bucket, String key) implements OfRepair {}
+    record RepairObject(String bucket, String key, Optional<ObjectCursor> from) implements OfRepair {}
 
     /** Requests about the disks and domains that the cluster consists of. */
     sealed interface OfLayout extends AdminRequest {}

@@ -55,8 +55,9 @@ public sealed interface AdminResponse extends Message {
         }
     }
 
-    /** One entry for each shard of each blob of the object, in order of blob, then index. */
-    record ObjectVerified(String bucket, String key, long size, int k, int m, List<VerifiedShard> shards) implements AdminResponse {
+    /** One entry for each shard of each blob of a slice of the object, in order of blob, then index. next: empty at its end. */
+    record ObjectVerified(String bucket, String key, long size, int k, int m, List<VerifiedShard> shards,
+            Optional<ObjectCursor> next) implements AdminResponse {
         public ObjectVerified { shards = List.copyOf(shards); }
     }
 
@@ -197,9 +198,11 @@ public sealed interface AdminResponse extends Message {
     /**
      * One entry for each shard, in order of blob, then index (both from 0).
      *
-     * @param healthy every shard is good now
+     * @param healthy every shard of this slice is good now
+     * @param next    empty at the object's end
      */
-    record ObjectRepaired(String bucket, String key, int k, int m, boolean healthy, List<RepairedShard> shards) implements OfRepair {
+    record ObjectRepaired(String bucket, String key, int k, int m, boolean healthy, List<RepairedShard> shards,
+            Optional<ObjectCursor> next) implements OfRepair {
         public ObjectRepaired { shards = List.copyOf(shards); }
     }
 

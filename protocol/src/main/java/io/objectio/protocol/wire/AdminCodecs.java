@@ -34,6 +34,7 @@ import io.objectio.protocol.admin.AdminResponse.UserIs;
 import io.objectio.protocol.admin.AdminResponse.UsersAre;
 import io.objectio.protocol.admin.AdminResponse.VerifiedPage;
 import io.objectio.protocol.admin.AdminResponse.VerifiedShard;
+import io.objectio.protocol.admin.ObjectCursor;
 import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
@@ -73,7 +74,7 @@ final class AdminCodecs {
             case ListOsds(),GetMetaStatus(),GetClusterStatus(),ListUsers() -> {
             }
             case ListDisks(var osd) -> out.optional(osd, Fields::putOsd);
-            case VerifyObject(var bucket, var key) -> out.text(bucket).text(key);
+            case VerifyObject(var bucket, var key, var from) -> out.text(bucket).text(key).optional(from, AdminCodecs::putCursor);
             case VerifyFull(var cursor) -> out.text(cursor);
             case AdminRequest.Reconcile(var cursor, var dryRun, var uploads) -> out.text(cursor).bool(dryRun).bool(uploads);
             case AddUser(var name, var policy) -> {
@@ -118,7 +119,8 @@ final class AdminCodecs {
             case MessageTypes.GET_CLUSTER_STATUS -> Optional.of(new GetClusterStatus());
             case MessageTypes.VERIFY_OBJECT -> {
                 String bucket = in.text();
-                yield Optional.of(new VerifyObject(bucket, in.text()));
+                String key = in.text();
+                yield Optional.of(new VerifyObject(bucket, key, in.optional(AdminCodecs::getCursor)));
             }
             case MessageTypes.VERIFY_FULL -> Optional.of(new VerifyFull(in.text()));
             case MessageTypes.RECONCILE -> {
@@ -191,8 +193,9 @@ final class AdminCodecs {
             case DisksAre(var disks) -> out.list(disks, AdminCodecs::putDisk);
             case MetaStatus status -> putMeta(out, status);
             case ClusterStatus status -> putCluster(out, status);
-            case ObjectVerified(var bucket, var key, var size, var k, var m, var shards) -> out.text(bucket).text(key).i64(size).u8(k).u8(m)
-                    .list(shards, AdminCodecs::putVerified);
+            case ObjectVerified(var bucket, var key, var size, var k, var m, var shards, var next) ->
+                out.text(bucket).text(key).i64(size).u8(k).u8(m)
+                        .list(shards, AdminCodecs::putVerified).optional(next, AdminCodecs::putCursor);
             case AdminResponse.Reconciled(var cursor, var blobs, var total, var placed, var objects, var bytes, var left) ->
                 out.text(cursor).i64(blobs).i64(total).i64(placed).i64(objects).i64(bytes).texts(left);
             case VerifiedPage page -> out.text(page.cursor()).bool(page.done()).i64(page.blobsTotal()).i64(page.blobs()).i64(page.shards())
@@ -225,7 +228,8 @@ final class AdminCodecs {
                 long size = in.i64();
                 int k = in.u8();
                 int m = in.u8();
-                yield Optional.of(new ObjectVerified(bucket, key, size, k, m, in.list(AdminCodecs::getVerified)));
+                yield Optional.of(new ObjectVerified(bucket, key, size, k, m, in.list(AdminCodecs::getVerified),
+                        in.optional(AdminCodecs::getCursor)));
             }
             case MessageTypes.VERIFIED_PAGE -> Optional.of(getVerifiedPage(in));
             case MessageTypes.RECONCILED -> {
@@ -360,6 +364,13 @@ final class AdminCodecs {
         return new ClusterStatus(cluster, osds, disks, meta, placementGroups, writableGroups, degradedGroups, buckets, objects, bytes,
                 missing, lost, repairPaused, in.optional(FieldReader::text));
     }
+
+    static void putCursor(FieldWriter out, ObjectCursor cursor) {
+        Fields.putInstance(out, cursor.instance());
+        out.i64(cursor.offset()).i64(cursor.size()).i32(cursor.blobs());
+    }
+
+    static ObjectCursor getCursor(FieldReader in) { return new ObjectCursor(Fields.getInstance(in), in.i64(), in.i64(), in.i32()); }
 
     private static void putVerified(FieldWriter out, VerifiedShard shard) {
         out.i32(shard.blob()).u8(shard.index());

@@ -99,7 +99,7 @@ final class MessageTypes {
     static final int LIST_DISKS = 0x0502;
     static final int GET_META_STATUS = 0x0503;
     static final int GET_CLUSTER_STATUS = 0x0504;
-    static final int VERIFY_OBJECT = 0x0505;
+    static final int VERIFY_OBJECT = 0x050a;
     static final int VERIFY_FULL = 0x0506;
     static final int RECONCILE = 0x0509;
     static final int ADD_USER = 0x0507;
@@ -113,7 +113,7 @@ final class MessageTypes {
     static final int LIST_REPAIRS = 0x051a;
     static final int REPAIR_CONTROL = 0x051b;
     static final int START_REPAIR = 0x051c;
-    static final int REPAIR_OBJECT = 0x051d;
+    static final int REPAIR_OBJECT = 0x051f;
     static final int LIST_LOST_OBJECTS = 0x051e;
 
     static final int GET_GC_STATUS = 0x0529;
@@ -138,7 +138,7 @@ final class MessageTypes {
     static final int DISKS_ARE = 0x0602;
     static final int META_STATUS = 0x0603;
     static final int CLUSTER_STATUS = 0x0604;
-    static final int OBJECT_VERIFIED = 0x0605;
+    static final int OBJECT_VERIFIED = 0x060a;
     static final int VERIFIED_PAGE = 0x0606;
     static final int RECONCILED = 0x0609;
     static final int USER_IS = 0x0607;
@@ -149,7 +149,7 @@ final class MessageTypes {
     static final int REPAIR_STATUS = 0x0619;
     static final int REPAIRS_ARE = 0x061a;
     static final int REPAIR_STARTED = 0x061b;
-    static final int OBJECT_REPAIRED = 0x061c;
+    static final int OBJECT_REPAIRED = 0x061e;
     static final int LOST_OBJECTS_ARE = 0x061d;
 
     static final int GC_STATUS = 0x0629;

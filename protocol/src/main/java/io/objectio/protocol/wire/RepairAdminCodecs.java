@@ -69,7 +69,7 @@ final class RepairAdminCodecs {
                 out.i64(bytesPerSecond);
             }
             case StartRepair(var scope) -> putScope(out, scope);
-            case RepairObject(var bucket, var key) -> out.text(bucket).text(key);
+            case RepairObject(var bucket, var key, var from) -> out.text(bucket).text(key).optional(from, AdminCodecs::putCursor);
         }
     }
 
@@ -89,7 +89,8 @@ final class RepairAdminCodecs {
             case MessageTypes.START_REPAIR -> Optional.of(new StartRepair(getScope(in)));
             case MessageTypes.REPAIR_OBJECT -> {
                 String bucket = in.text();
-                yield Optional.of(new RepairObject(bucket, in.text()));
+                String key = in.text();
+                yield Optional.of(new RepairObject(bucket, key, in.optional(AdminCodecs::getCursor)));
             }
             default -> Optional.empty();
         };
@@ -102,8 +103,9 @@ final class RepairAdminCodecs {
             case LostObjectsAre(var objects, var looked, var total, var after) ->
                 out.list(objects, RepairAdminCodecs::putLost).i64(looked).i64(total).text(after);
             case RepairStarted(var pass, var scope) -> out.i64(pass).text(scope);
-            case ObjectRepaired(var bucket, var key, var k, var m, var healthy, var shards) -> out.text(bucket).text(key).u8(k).u8(m)
-                    .bool(healthy).list(shards, RepairAdminCodecs::putShard);
+            case ObjectRepaired(var bucket, var key, var k, var m, var healthy, var shards, var next) ->
+                out.text(bucket).text(key).u8(k).u8(m)
+                        .bool(healthy).list(shards, RepairAdminCodecs::putShard).optional(next, AdminCodecs::putCursor);
         }
     }
 
@@ -130,7 +132,8 @@ final class RepairAdminCodecs {
                 int k = in.u8();
                 int m = in.u8();
                 boolean healthy = in.bool();
-                yield Optional.of(new ObjectRepaired(bucket, key, k, m, healthy, in.list(RepairAdminCodecs::getShard)));
+                yield Optional.of(new ObjectRepaired(bucket, key, k, m, healthy, in.list(RepairAdminCodecs::getShard),
+                        in.optional(AdminCodecs::getCursor)));
             }
             default -> Optional.empty();
         };

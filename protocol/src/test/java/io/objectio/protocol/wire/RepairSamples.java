@@ -7,6 +7,7 @@ import io.objectio.common.id.BlobId;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
+import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
@@ -14,6 +15,7 @@ import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.admin.ObjectCursor;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -57,7 +59,7 @@ final class RepairSamples {
                 new AdminRequest.ListRepairs(Optional.of(AdminResponse.RepairState.UNREPAIRABLE), "after", 100),
                 new AdminRequest.RepairControl(AdminRequest.RepairAction.THROTTLE, 1 << 20),
                 new AdminRequest.StartRepair(new AdminRequest.RepairScope.OfBucket("photos")),
-                new AdminRequest.RepairObject("photos", "a"),
+                new AdminRequest.RepairObject("photos", "a", Optional.of(new ObjectCursor(new InstanceId(1, 2), 3, 5, 1))),
                 new AdminResponse.RepairStatus(true, 1 << 20, 5432, 100, 2100, Optional.of(6300L), "paused by an operator",
                         List.of(1_203_441L, 5432L, 0L), 1, 2, 3, 4, 5, 1, 1 << 20, 16,
                         List.of(new AdminResponse.DiskRate(DISK, new OsdId("osd1"), "/srv/disk1", 1 << 20, 16)),
@@ -67,6 +69,7 @@ final class RepairSamples {
                 new AdminRequest.ListLostObjects("photos/a"),
                 new AdminResponse.LostObjectsAre(List.of(new AdminResponse.LostObject("photos", "b", 9, 4)), 2, 7, "photos/c"),
                 new AdminResponse.RepairStarted(3, "bucket photos"), new AdminResponse.ObjectRepaired("photos", "a", 4, 2, false,
-                        List.of(new AdminResponse.RepairedShard(0, 2, List.of(0, 1, 3, 4), "osd1", "/srv/disk1", ""))));
+                        List.of(new AdminResponse.RepairedShard(0, 2, List.of(0, 1, 3, 4), "osd1", "/srv/disk1", "")),
+                        Optional.of(new ObjectCursor(new InstanceId(1, 2), 3, 5, 1))));
     }
 }

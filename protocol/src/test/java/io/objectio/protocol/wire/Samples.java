@@ -29,6 +29,7 @@ import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.admin.ObjectCursor;
 import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.Checksum;
 import io.objectio.protocol.meta.Condition;
@@ -219,7 +220,8 @@ final class Samples {
 
     private static List<Message> admin() {
         return List.of(new AdminRequest.ListOsds(), new AdminRequest.ListDisks(Optional.of(new OsdId("osd1"))),
-                new AdminRequest.GetMetaStatus(), new AdminRequest.GetClusterStatus(), new AdminRequest.VerifyObject("photos", "a"),
+                new AdminRequest.GetMetaStatus(), new AdminRequest.GetClusterStatus(),
+                new AdminRequest.VerifyObject("photos", "a", Optional.of(new ObjectCursor(new InstanceId(1, 2), 3, 5, 1))),
                 new AdminRequest.VerifyFull("cursor"), new AdminRequest.Reconcile("7", true, false),
                 new AdminRequest.AddUser("anna", Account.Policy.READ_ONLY),
                 new AdminRequest.ListUsers(), new AdminResponse.OsdsAre(List.of(OSD)), new AdminResponse.DisksAre(List.of(ADMIN_DISK)),
@@ -227,7 +229,8 @@ final class Samples {
                 new AdminResponse.ClusterStatus("cluster", List.of(OSD), List.of(ADMIN_DISK), META, 64, 60, 4, 2, 1000, 1 << 30,
                         List.of(998L, 2L, 0L), 0, true, Optional.of("generation 2")),
                 new AdminResponse.ObjectVerified("photos", "a", 5, 4, 2,
-                        List.of(new AdminResponse.VerifiedShard(0, 5, AdminResponse.ShardHealth.CORRUPT, 1, 2, "osd1", "disk", "detail"))),
+                        List.of(new AdminResponse.VerifiedShard(0, 5, AdminResponse.ShardHealth.CORRUPT, 1, 2, "osd1", "disk", "detail")),
+                        Optional.of(new ObjectCursor(new InstanceId(1, 2), 3, 5, 1))),
                 new AdminResponse.Reconciled("7", 1, 5, 2, 3, 4, List.of("a/b: why")),
                 new AdminResponse.VerifiedPage("next", false, 10, 5, 30, 1, 2, 3, 4, 5, List.of("a problem")),
                 new AdminResponse.UserIs(ACCOUNT),

@@ -31,6 +31,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -199,7 +200,7 @@ class RawPeerTest {
     void closesOnADamagedHeadAndOnDamagedFields() throws Exception {
         for (int at : new int[]{0, 10, 24, FrameHeader.BYTES + 2}) {
             try (Raw raw = new Raw().shake()) {
-                byte[] frame = frame(new AdminRequest.VerifyObject("bucket", "key"), 1);
+                byte[] frame = frame(new AdminRequest.VerifyObject("bucket", "key", Optional.empty()), 1);
                 frame[at] ^= 0x10;
                 raw.send(frame);
                 assertThat(raw.endsWithoutAWord()).as("byte " + at).isTrue();

@@ -25,6 +25,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -91,14 +92,14 @@ class RawServerTest {
     @Test
     void connectsAgainForTheNextCallAfterAConnectionIsLost() throws Exception {
         Rpc rpc = client(LONG);
-        CompletableFuture<Message> first = rpc.call(address(), new AdminRequest.VerifyObject("b", "first"), LONG);
+        CompletableFuture<Message> first = rpc.call(address(), new AdminRequest.VerifyObject("b", "first", Optional.empty()), LONG);
         try (Socket socket = listener.accept()) {
-            assertThat(receive(shake(socket))).isEqualTo(new AdminRequest.VerifyObject("b", "first"));
+            assertThat(receive(shake(socket))).isEqualTo(new AdminRequest.VerifyObject("b", "first", Optional.empty()));
         }
         assertThat(LoopbackCluster.codeOf(first)).isEqualTo(RpcException.Code.CONNECTION_LOST);
-        CompletableFuture<Message> second = rpc.call(address(), new AdminRequest.VerifyObject("b", "second"), LONG);
+        CompletableFuture<Message> second = rpc.call(address(), new AdminRequest.VerifyObject("b", "second", Optional.empty()), LONG);
         try (Socket socket = listener.accept()) {
-            assertThat(receive(shake(socket))).isEqualTo(new AdminRequest.VerifyObject("b", "second"));
+            assertThat(receive(shake(socket))).isEqualTo(new AdminRequest.VerifyObject("b", "second", Optional.empty()));
             socket.getOutputStream().write(Frames.response(new OsdResponse.Deleted(2), 1).head());
             assertThat(LoopbackCluster.get(second)).isEqualTo(new OsdResponse.Deleted(2));
         }
@@ -114,11 +115,12 @@ class RawServerTest {
     @Test
     void doesNotSendACallWhoseDeadlinePassedWhileItWaitedAndLosesOnlyWhatWasSent() throws Exception {
         Rpc rpc = client(LONG);
-        CompletableFuture<Message> expired = rpc.call(address(), new AdminRequest.VerifyObject("b", "expired"), Duration.ofMillis(20));
-        CompletableFuture<Message> sent = rpc.call(address(), new AdminRequest.VerifyObject("b", "sent"), LONG);
+        CompletableFuture<Message> expired = rpc.call(address(), new AdminRequest.VerifyObject("b", "expired", Optional.empty()),
+                Duration.ofMillis(20));
+        CompletableFuture<Message> sent = rpc.call(address(), new AdminRequest.VerifyObject("b", "sent", Optional.empty()), LONG);
         assertThat(LoopbackCluster.codeOf(expired)).isEqualTo(RpcException.Code.DEADLINE);
         try (Socket socket = listener.accept()) {
-            assertThat(receive(shake(socket))).isEqualTo(new AdminRequest.VerifyObject("b", "sent"));
+            assertThat(receive(shake(socket))).isEqualTo(new AdminRequest.VerifyObject("b", "sent", Optional.empty()));
         }
         assertThat(LoopbackCluster.codeOf(sent)).isEqualTo(RpcException.Code.CONNECTION_LOST);
     }
