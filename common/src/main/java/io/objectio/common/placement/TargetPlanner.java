@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * <li>A disk that takes new shards and that no slot of the group names, now or before a move.</li>
  * <li>One that keeps the loss of a datacenter, rack or host survivable, as far as the disks that stay in the cluster allow ({@link SpreadBound}).
  * Where there is none, shards that are lost go to any other disk all the same: two of them in one rack are better than one of them nowhere.</li>
+ * <li>One that is not SUSPECT, if there is one among those: it is slow, or may be the next to fail.</li>
  * <li>Of those, as {@link Placer}: the datacenter, rack, host and OSD with the fewest other shards of the group; then the disk with the fewest slots
  * for its size; then by draw.</li>
  * </ul>
@@ -45,6 +46,8 @@ public final class TargetPlanner {
         if (candidates.isEmpty()) {
             return Optional.empty();
         }
+        List<DiskRow> healthy = candidates.stream().filter(disk -> disk.state() == DiskState.HEALTHY).toList();
+        candidates = healthy.isEmpty() ? candidates : healthy;
         double roomiest = candidates.stream().mapToDouble(disk -> room(disk, load)).max().orElseThrow();
         // Much emptier disks win by far, about equal ones by draw, so that a lost disk's slots go to all others.
         return Optional.of(Placer.place(candidates, others, bound, disk -> Math.pow(room(disk, load) / roomiest, SHARPNESS),

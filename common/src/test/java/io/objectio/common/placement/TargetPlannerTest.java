@@ -40,6 +40,14 @@ class TargetPlannerTest {
     }
 
     @Test
+    void takesASuspectDiskOnlyWhereThereIsNoOther() {
+        states.put(7, DiskState.SUSPECT);
+        assertThat(target(1, Map.of(disk(8), 100))).contains(disk(8));
+        states.put(8, DiskState.FULL);
+        assertThat(target(1, Map.of())).contains(disk(7));
+    }
+
+    @Test
     void neverTakesTheDiskThatAnotherSlotIsLeaving() {
         List<Slot> slots = slots();
         slots.set(1, Slot.moving(disk(2), disk(7)));
