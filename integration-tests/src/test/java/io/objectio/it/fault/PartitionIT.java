@@ -1,11 +1,15 @@
 package io.objectio.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.DevClusterProcess;
+import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.linear.Histories;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Links of a cluster whose nodes have networks of their own are cut in every way that switches and cables know. For bin/long-tests; needs root. */
@@ -72,6 +77,30 @@ class PartitionIT {
         boolean possible = "root".equals(System.getProperty("user.name"))
                 && new ProcessBuilder("sh", "-c", "ip netns add objectio-probe && ip netns del objectio-probe").start().waitFor() == 0;
         assumeTrue(possible, "skipped: this machine or user cannot make network namespaces (root and iproute2)");
+    }
+
+    @Test
+    @DisplayName("R25, S25: a disk is rebuilt on a host that reaches only one of the two others")
+    void healsWhileTwoOsdsDoNotReachEachOther() throws Exception {
+        try (DevClusterProcess cluster = DevClusterProcess.start(directory.resolve("cluster"), 1, "--netns", "--meta", "1", "--osd", "3",
+                "--disks", "3");
+                S3Client client = cluster.client(0)) {
+            client.createBucket(request -> request.bucket(BUCKET));
+            for (int i = 0; i < 100; i++) {
+                String key = "k" + i;
+                client.putObject(request -> request.bucket(BUCKET).key(key), RequestBody.fromBytes(Deterministic.bytes(key, 900_000)));
+            }
+            Path lost = cluster.data().resolve("osd1/disk1");
+            assertThat(OperatorCli.run(cluster.data(), "repair", "pause").exitCode()).isZero();
+            cluster.tell("cut", "osd1", "--to", "osd2");
+            Files.move(lost, directory.resolve("lost"));
+            assertThat(OperatorCli.run(cluster.data(), "osd", "disk-fail", "osd1", lost.toString(), "--yes").exitCode()).isZero();
+            assertThat(OperatorCli.verifies(cluster.data())).isFalse();
+
+            assertThat(OperatorCli.run(cluster.data(), "repair", "resume").exitCode()).isZero();
+
+            await().atMost(Duration.ofMinutes(2)).pollInterval(BETWEEN).until(() -> OperatorCli.verifies(cluster.data()));
+        }
     }
 
     @Test

@@ -326,8 +326,8 @@ public final class Rebuilds implements Rebuilder {
                 return bad("blob " + blob.blob() + " of " + blob.blobLength() + " bytes with " + blob.shardCrcs().size()
                         + " CRCs is no blob of " + blob.scheme());
             }
-            if (blob.targets().isEmpty() || !blob.targets().getFirst().disk().equals(request.disk())) {
-                return bad("the first target of " + blob.blob() + " is not disk " + request.disk());
+            if (blob.targets().isEmpty()) {
+                return bad("blob " + blob.blob() + " has no target");
             }
             bytes += shardLength(blob) * blob.targets().size();
         }

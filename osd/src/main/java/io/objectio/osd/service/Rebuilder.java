@@ -17,6 +17,6 @@ public interface Rebuilder {
     /** Answers BlobSummed or Refused. */
     CompletableFuture<OsdResponse> sum(OsdRequest.SumBlob request);
 
-    /** One result for each blob, in order; empty if too many requests run. store is the first target of each. */
+    /** One result for each blob, in order; empty if too many requests run. Targets other than store are written over the network. */
     Optional<CompletableFuture<List<RebuildResult>>> rebuild(DiskStore store, List<RebuildBlob> blobs);
 }

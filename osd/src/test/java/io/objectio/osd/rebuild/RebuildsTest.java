@@ -202,6 +202,15 @@ class RebuildsTest {
     }
 
     @Test
+    @DisplayName("R25: the OSD of a source makes shards for another one")
+    void makesShardsOfWhichItGetsNone() throws Exception {
+        for (Blob blob : List.of(cluster.stored(1, 4096, 1), cluster.stored(2, LARGE, 1))) {
+            assertThat(only(cluster.one(0, cluster.wanted(blob, without(1), cluster.at(1, 7))))).isInstanceOf(TargetResult.Placed.class);
+            cluster.assertHolds(7, blob, 1);
+        }
+    }
+
+    @Test
     void refusesAnEpochOlderThanItsMap() throws Exception {
         Blob blob = cluster.stored(1, 4096, 5);
         cluster.fences(Epoch.of(1, 6));
@@ -216,7 +225,6 @@ class RebuildsTest {
         assertBad(List.of());
         assertBad(Collections.nCopies(257, good));
         assertBad(List.of(cluster.wanted(blob, without(5))));
-        assertBad(List.of(cluster.wanted(blob, without(5), cluster.at(5, 7))));
         assertBad(List.of(cluster.wanted(blob, without(5), cluster.at(5, 6), cluster.at(5, 7))));
         assertBad(List.of(cluster.wanted(blob, without(5), cluster.at(6, 6))));
         assertBad(List.of(new RebuildBlob(good.pg(), good.blob(), 0, good.pgEpoch(), good.shardCrcs(), good.scheme(), good.sources(),

@@ -136,7 +136,7 @@ public sealed interface OsdRequest extends Message {
      * <p>Retry: yes, in any order and any number of times; a shard that is there by then is AlreadyThere. It may have happened when no answer
      * came. Allow for the time that the bytes take: the disks' speed bounds it.
      *
-     * @param disk  of the first target of each blob
+     * @param disk  one of the OSD that is asked; fastest if it is the first target of each blob
      * @param blobs 1 to {@link #MAX_REBUILD_BLOBS}, and at most {@link #MAX_REBUILD_BYTES} of shards to write
      */
     record RebuildShards(DiskId disk, List<RebuildBlob> blobs) implements OsdRequest {

@@ -16,7 +16,7 @@ import java.util.List;
  * @param shardCrcs  of the commit, one for each of the k + m shards; what is rebuilt must have them, and so must what it is rebuilt from
  * @param sources    where shards may be readable, those to ask first in front; several of one index are tried one after another. One with a
  *                   target's index is copied instead of decoded, if it can be read and is among the first k indexes
- * @param targets    where shards are to be, at least one; the first is on the disk of the request, and the OSD asked passes the others on. No
+ * @param targets    where shards are to be, at least one; the OSD asked passes on those that are not for the disk of the request. No
  *                   index twice
  */
 public record RebuildBlob(PgId pg, BlobId blob, long blobLength, Epoch pgEpoch, CrcList shardCrcs, CodingScheme scheme, List<Place> sources,

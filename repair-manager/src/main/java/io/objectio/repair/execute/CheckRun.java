@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -152,7 +153,8 @@ final class CheckRun implements TaskRun {
                 }
             } catch (ExecutionException e) {
                 shards.forEach(shard -> seen.put(shard,
-                        new Seen(State.UNKNOWN, Optional.of(call.getKey()), "its OSD did not answer: " + e.getCause())));
+                        new Seen(State.UNKNOWN, Optional.of(call.getKey()),
+                                "its OSD did not answer: " + Objects.requireNonNullElse(e.getCause(), e).getMessage())));
             }
         }
         return seen;

@@ -30,6 +30,8 @@ final class Gate {
     private static final long STILL_QUIET_NANOS = Duration.ofSeconds(2).toNanos();
     /** A disk that got nothing for so long is no target any more. */
     private static final long TARGET_NANOS = Duration.ofSeconds(10).toNanos();
+    /** Without an answer for so long it is no limit that holds repair up. */
+    private static final long UNANSWERED_NANOS = Duration.ofSeconds(10).toNanos();
     /** For the first calls of a process classes are loaded and memory is touched, which no priority holds back: one goes for so long, then two. */
     private static final long COLD_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -73,6 +75,7 @@ final class Gate {
     private OptionalLong firstAt = OptionalLong.empty();
     private int calls;
     private long endedAt;
+    private long waitingSince;
     private long restUntil;
     private boolean resting;
     private long restedNanos;
@@ -185,6 +188,7 @@ final class Gate {
             answered.clear();
         }
         firstAt = OptionalLong.of(firstAt.orElse(now));
+        waitingSince = calls == 0 ? now : waitingSince;
         calls++;
         lastEndangered = call.endangered();
         call.bytes().forEach((one, length) -> {
@@ -225,6 +229,7 @@ final class Gate {
             calls--;
             pass.disks.forEach(disk -> running.merge(disk, -1, Integer::sum));
             endedAt = now;
+            waitingSince = now;
             Duration rest = pace.rest(Duration.ofNanos(now - pass.since), pass.endangered);
             resting = !rest.isZero();
             restUntil = now + rest.toNanos();
@@ -266,6 +271,10 @@ final class Gate {
             long now = ticker.nanos();
             if (paused) {
                 return "paused by an operator";
+            }
+            if (calls > 0 && now - waitingSince > UNANSWERED_NANOS) {
+                return "no call to an OSD has been answered for " + TimeUnit.NANOSECONDS.toSeconds(now - waitingSince)
+                        + " s; each is given up after " + config.deadline().toSeconds() + " s";
             }
             if (rate.waitNanos(now) > 0) {
                 return "at its limit of bytes per second";

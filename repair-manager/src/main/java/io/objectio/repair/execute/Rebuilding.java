@@ -24,12 +24,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Has OSDs make the shards of some plans, in batches for each disk, as fast as the gate lets them through. Waits on the caller's thread. */
+/** Has OSDs make the shards of some plans, in batches for each disk, as fast as the gate lets them through. For one run, which waits on the caller's thread. */
 final class Rebuilding {
     /** Under a limit a call is what that allows in this time: larger ones are bursts for clients, and make the speed that is shown jump. */
     private static final Duration LIMITED_CALL = Duration.ofMillis(250);
@@ -45,8 +49,10 @@ final class Rebuilding {
         Made(Outcome outcome) { this(outcome, List::of, List.of()); }
     }
 
-    /** disk: whose OSD makes the shards, for itself and for others; bytes: to be written to each disk. */
-    private record Batch(DiskId disk, String address, List<BlobPlan> plans, Map<DiskId, Long> bytes) {
+    /** maker: whose OSD makes the shards, for itself and for others; bytes: to be written to each disk. */
+    private record Batch(Place maker, List<BlobPlan> plans, Map<DiskId, Long> bytes) {
+        DiskId disk() { return maker.disk(); }
+
         int objects() { return plans.stream().mapToInt(plan -> plan.blob().owners()).sum(); }
     }
 
@@ -54,12 +60,18 @@ final class Rebuilding {
     private final RepairConfig config;
     private final Gate gate;
     private final WorkerFigures figures;
+    private final MetaDoor meta;
+    private final Detours detours;
+    /** Plans whose maker did not answer, or got no answer from sources that it needed. */
+    private final Queue<BlobPlan> cutOff = new ConcurrentLinkedQueue<>();
 
-    Rebuilding(Rpc rpc, RepairConfig config, Gate gate, WorkerFigures figures) {
-        this.rpc = rpc;
-        this.config = config;
-        this.gate = gate;
-        this.figures = figures;
+    Rebuilding(Tools tools) {
+        this.rpc = tools.rpc();
+        this.config = tools.config();
+        this.gate = tools.gate();
+        this.figures = tools.figures();
+        this.meta = tools.meta();
+        this.detours = tools.detours();
     }
 
     static long shardLength(BlobPlan plan, CodingScheme scheme) {
@@ -67,10 +79,35 @@ final class Rebuilding {
     }
 
     /** An outcome for each target of each plan. endangered: the next loss would be data, so what only spares disks is left aside. */
-    Map<ShardId, Made> run(List<BlobPlan> plans, CodingScheme scheme, boolean endangered) throws InterruptedException {
+    Map<ShardId, Made> run(List<BlobPlan> plans, CodingScheme scheme, boolean endangered) throws OutOfReachException, InterruptedException {
+        Map<ShardId, Made> made = ask(plans, detours::maker, scheme, endangered);
+        for (List<BlobPlan> again : cutOff.stream().collect(Collectors.groupingBy(plan -> plan.firstTarget().address())).values()) {
+            made.putAll(byDetour(again, scheme, endangered));
+        }
+        return made;
+    }
+
+    /** Tries other OSDs with one blob, and gives the rest to the first that makes it. Empty if none does. */
+    private Map<ShardId, Made> byDetour(List<BlobPlan> plans, CodingScheme scheme, boolean endangered)
+            throws OutOfReachException, InterruptedException {
+        BlobPlan first = plans.getFirst();
+        for (Place via : Detours.candidates(meta.map(first.blob().row().pgEpoch()), first, scheme.k())) {
+            Map<ShardId, Made> made = ask(List.of(first), _ -> via, scheme, endangered);
+            if (Placing.outcome(first, first.firstTarget().index(), made) instanceof Outcome.Durable) {
+                detours.found(first.firstTarget(), via);
+                made.putAll(ask(plans.subList(1, plans.size()), _ -> via, scheme, endangered));
+                return made;
+            }
+        }
+        return Map.of();
+    }
+
+    /** makers: by the first target. */
+    private Map<ShardId, Made> ask(List<BlobPlan> plans, UnaryOperator<Place> makers, CodingScheme scheme, boolean endangered)
+            throws InterruptedException {
         Map<ShardId, Made> made = new ConcurrentHashMap<>();
         List<CompletableFuture<Void>> calls = new ArrayList<>();
-        for (Batch batch : batches(plans, scheme, Math.min(config.batchBytes().bytes(), gate.bytesIn(LIMITED_CALL, endangered)))) {
+        for (Batch batch : batches(plans, makers, scheme, Math.min(config.batchBytes().bytes(), gate.bytesIn(LIMITED_CALL, endangered)))) {
             Optional<Gate.Pass> pass = gate.enter(batch.disk(), new GateQueue.Call(batch.bytes(), batch.objects(), endangered));
             if (pass.isEmpty()) {
                 String why = gate.banned(batch.disk()).orElse("the disk failed a moment ago");
@@ -89,45 +126,48 @@ final class Rebuilding {
         return made;
     }
 
-    private List<Batch> batches(List<BlobPlan> plans, CodingScheme scheme, long maxBytes) {
+    private List<Batch> batches(List<BlobPlan> plans, UnaryOperator<Place> makers, CodingScheme scheme, long maxBytes) {
         Map<DiskId, List<BlobPlan>> byDisk = new LinkedHashMap<>();
         plans.stream().filter(plan -> !plan.targets().isEmpty())
-                .forEach(plan -> byDisk.computeIfAbsent(plan.targets().getFirst().place().disk(), _ -> new ArrayList<>()).add(plan));
+                .forEach(plan -> byDisk.computeIfAbsent(plan.firstTarget().disk(), _ -> new ArrayList<>()).add(plan));
         List<Batch> batches = new ArrayList<>();
-        byDisk.forEach((disk, all) -> {
+        byDisk.values().forEach(all -> {
+            Place maker = makers.apply(all.getFirst().firstTarget());
             List<BlobPlan> batch = new ArrayList<>();
             long bytes = 0;
             for (BlobPlan plan : all) {
                 long more = shardLength(plan, scheme) * plan.targets().size();
                 boolean full = batch.size() >= config.batchBlobs() || (batch.size() >= MANY_BLOBS && bytes + more > BYTES_OF_MANY);
                 if (!batch.isEmpty() && (full || bytes + more > maxBytes)) {
-                    batches.add(batch(disk, batch, scheme));
+                    batches.add(batch(maker, batch, scheme));
                     batch = new ArrayList<>();
                     bytes = 0;
                 }
                 batch.add(plan);
                 bytes += more;
             }
-            batches.add(batch(disk, batch, scheme));
+            batches.add(batch(maker, batch, scheme));
         });
         return batches;
     }
 
-    private static Batch batch(DiskId disk, List<BlobPlan> plans, CodingScheme scheme) {
+    private static Batch batch(Place maker, List<BlobPlan> plans, CodingScheme scheme) {
         Map<DiskId, Long> bytes = new HashMap<>();
         plans.forEach(plan -> plan.targets().forEach(target -> bytes.merge(target.place().disk(), shardLength(plan, scheme), Long::sum)));
-        return new Batch(disk, plans.getFirst().targets().getFirst().place().address(), List.copyOf(plans), bytes);
+        return new Batch(maker, List.copyOf(plans), bytes);
     }
 
     private CompletableFuture<Void> call(Batch batch, CodingScheme scheme, Gate.Pass pass, Map<ShardId, Made> made) {
         OsdRequest request = new OsdRequest.RebuildShards(batch.disk(), batch.plans().stream().map(plan -> plan.request(scheme)).toList());
         int objects = batch.objects();
         figures.began(objects);
-        return rpc.call(batch.address(), request, config.deadline()).handle((answer, failure) -> {
+        return rpc.call(batch.maker().address(), request, config.deadline()).handle((answer, failure) -> {
             figures.ended(objects);
             if (failure != null) {
-                pass.end();
+                // Banned first, or the next call would take its place and wait as long.
                 refused(batch, String.valueOf(failure.getMessage()), made);
+                pass.end();
+                cutOff.addAll(batch.plans());
             } else {
                 answered(batch, answer, pass, scheme, made);
             }
@@ -137,9 +177,9 @@ final class Rebuilding {
 
     private void answered(Batch batch, Message answer, Gate.Pass pass, CodingScheme scheme, Map<ShardId, Made> made) {
         if (answer instanceof OsdResponse.Rebuilt(var results, var foreground) && results.size() == batch.plans().size()) {
-            pass.end(batch.address(), foreground);
+            pass.end(batch.maker().address(), foreground);
             for (int i = 0; i < results.size(); i++) {
-                taken(batch.plans().get(i), results.get(i), scheme, made);
+                taken(batch.plans().get(i), results.get(i), batch.maker(), scheme, made);
             }
             return;
         }
@@ -147,9 +187,10 @@ final class Rebuilding {
         pass.end();
         if (answer instanceof OsdResponse.Refused(var reason, var message)) {
             if (targetsFault(reason)) {
-                gate.failed(batch.disk(), reason + ": " + message);
+                refused(batch, reason + ": " + message, made);
+            } else {
+                all(batch, new Outcome.NotNow(reason + ": " + message), made);
             }
-            all(batch, new Outcome.NotNow(reason + ": " + message), made);
         } else {
             refused(batch, "it answered " + answer, made);
         }
@@ -157,6 +198,7 @@ final class Rebuilding {
 
     private void refused(Batch batch, String why, Map<ShardId, Made> made) {
         gate.failed(batch.disk(), why);
+        detours.failed(batch.plans().getFirst().firstTarget(), batch.maker());
         all(batch, new Outcome.NotNow(why), made);
     }
 
@@ -165,7 +207,7 @@ final class Rebuilding {
                 plan -> plan.targets().forEach(target -> made.put(key(plan, target.place().index()), new Made(outcome))));
     }
 
-    private void taken(BlobPlan plan, RebuildResult result, CodingScheme scheme, Map<ShardId, Made> made) {
+    private void taken(BlobPlan plan, RebuildResult result, Place maker, CodingScheme scheme, Map<ShardId, Made> made) {
         figures.read(result.bytesRead());
         long length = shardLength(plan, scheme);
         for (BlobPlan.Target target : plan.targets()) {
@@ -187,9 +229,18 @@ final class Rebuilding {
             if (one.outcome() instanceof Outcome.NotNow(var why) && what instanceof TargetResult.Failed(var _, var disk, var reason, var _)
                     && targetsFault(reason)) {
                 gate.failed(disk, why);
+                detours.failed(place, maker);
             }
             made.put(key(plan, place.index()), one);
         }
+        if (unreachable(result.faults()) && Placing.outcome(plan, plan.firstTarget().index(), made) instanceof Outcome.Unrepairable) {
+            detours.failed(plan.firstTarget(), maker);
+            cutOff.add(plan);
+        }
+    }
+
+    private static boolean unreachable(List<SourceFault> faults) {
+        return faults.stream().anyMatch(fault -> fault.kind() == RebuildResult.Kind.UNREACHABLE);
     }
 
     private static Optional<TargetResult> resultOf(RebuildResult result, int index) {
@@ -224,7 +275,7 @@ final class Rebuilding {
         String why = failed.reason() + ": " + failed.message();
         return switch (failed.reason()) {
             case TOO_FEW_SOURCES -> new Outcome.Unrepairable(why,
-                    plan.away() || faults.stream().anyMatch(fault -> fault.kind() == RebuildResult.Kind.UNREACHABLE));
+                    plan.away() || unreachable(faults));
             case WRONG_CRC, DIFFERENT_BYTES, BAD_REQUEST -> new Outcome.Unrepairable(why, false);
             case UNKNOWN_DISK, DISK_FAILED, DISK_AWAY, DISK_FULL, BUSY, STALE_EPOCH, BAD_SEQUENCE, ABSENT, CORRUPT, FENCED ->
                 new Outcome.NotNow(why);

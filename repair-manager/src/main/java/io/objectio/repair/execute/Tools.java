@@ -5,6 +5,7 @@ import io.objectio.protocol.rpc.Rpc;
 import io.objectio.repair.budget.RepairConfig;
 
 /** What the tasks of a worker share. */
-record Tools(MetaDoor meta, Rpc rpc, RepairConfig config, Gate gate, WorkerFigures figures, FailedTries failedTries, Ticker ticker) {
-    Rebuilding rebuilding() { return new Rebuilding(rpc, config, gate, figures); }
+record Tools(MetaDoor meta, Rpc rpc, RepairConfig config, Gate gate, WorkerFigures figures, FailedTries failedTries, Detours detours,
+        Ticker ticker) {
+    Rebuilding rebuilding() { return new Rebuilding(this); }
 }

@@ -43,7 +43,7 @@ public final class Worker implements AutoCloseable {
     public Worker(RepairConfig config, NodeId node, long run, MetaDoor meta, Rpc rpc, Ticker ticker) {
         this.node = node;
         this.run = run;
-        this.tools = new Tools(meta, rpc, config, new Gate(config, ticker), figures, new FailedTries(), ticker);
+        this.tools = new Tools(meta, rpc, config, new Gate(config, ticker), figures, new FailedTries(), new Detours(ticker), ticker);
     }
 
     public WorkerFigures figures() { return figures; }
@@ -108,7 +108,8 @@ public final class Worker implements AutoCloseable {
         }
         int want = Math.max(0, tools.config().tasks() - held.size());
         MetaResponse.RepairLeased leased = tools.meta().lease(new MetaRequest.LeaseRepair(node,
-                figures.report(run, held.isEmpty() ? "" : tools.gate().reason(), tools.gate().brakes()), holding, telling, want));
+                figures.report(run, held.isEmpty() ? "" : tools.gate().reason() + tools.detours().reason(), tools.gate().brakes()), holding,
+                telling, want));
         synchronized (endedLock) {
             ended.removeAll(telling);
         }

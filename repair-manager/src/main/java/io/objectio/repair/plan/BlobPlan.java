@@ -40,7 +40,12 @@ public record BlobPlan(RepairBlob blob, List<Place> sources, boolean away, List<
     /** A shard that has to wait. */
     public record Stuck(int index, String why) {}
 
-    /** What the OSD of the first target is asked. */
+    /** Its OSD makes all the shards, as a rule. Only where there are targets. */
+    public Place firstTarget() {
+        return targets.getFirst().place();
+    }
+
+    /** What the OSD that makes them is asked. */
     public RebuildBlob request(CodingScheme scheme) {
         List<Place> places = new ArrayList<>(targets.size());
         for (Target target : targets) {

@@ -46,7 +46,7 @@ class FailedTriesTest {
     private TaskRun.Result turn() throws Exception {
         now.addAndGet(Duration.ofMinutes(1).toNanos());
         Tools tools = new Tools(new MetaDoor(cluster, List.of(FakeCluster.META), now::get), cluster, RepairConfig.DEFAULT,
-                new Gate(RepairConfig.DEFAULT, now::get), new WorkerFigures(), tries, now::get);
+                new Gate(RepairConfig.DEFAULT, now::get), new WorkerFigures(), tries, new Detours(now::get), now::get);
         return new ExceptionsRun(new RepairTask.Exceptions(++lease, 1, PG, 1), tools, new ConcurrentHashMap<>()).run();
     }
 

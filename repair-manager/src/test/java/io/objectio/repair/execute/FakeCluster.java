@@ -52,6 +52,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -76,6 +77,8 @@ final class FakeCluster implements Rpc {
     final List<Integer> callSizes = new ArrayList<>();
     final List<Integer> advanceSizes = new ArrayList<>();
     final Set<Integer> refusing = new HashSet<>();
+    /** The two ends of a link that is cut: OSDs, or "worker". */
+    final Set<String> cut = new HashSet<>();
     private final Set<Long> leases = new HashSet<>();
     private final Random random;
     private final double lossRate;
@@ -144,7 +147,7 @@ final class FakeCluster implements Rpc {
     @Override
     public CompletableFuture<Message> call(String address, Message request, Duration deadline) {
         synchronized (this) {
-            if (down.test(request)) {
+            if (down.test(request) || isCut("worker", address)) {
                 return CompletableFuture.failedFuture(new RpcException(RpcException.Code.UNREACHABLE, "down"));
             }
             try {
@@ -162,10 +165,12 @@ final class FakeCluster implements Rpc {
         }
     }
 
+    private boolean isCut(String one, String other) { return !one.equals(other) && cut.contains(one) && cut.contains(other); }
+
     private Message answer(String address, Message request) {
         return switch (request) {
             case MetaRequest asked when address.equals(META) -> meta(asked);
-            case OsdRequest asked when !address.equals(META) -> osd(asked);
+            case OsdRequest asked when !address.equals(META) -> osd(address, asked);
             default -> throw new AssertionError("not expected at " + address + ": " + request);
         };
     }
@@ -281,13 +286,14 @@ final class FakeCluster implements Rpc {
         }
     }
 
-    private OsdResponse osd(OsdRequest request) {
+    private OsdResponse osd(String address, OsdRequest request) {
         return switch (request) {
             case OsdRequest.RebuildShards(var disk, var wanted) -> {
                 callSizes.add(wanted.size());
                 yield refusing.contains((int) disk.low())
                         ? new OsdResponse.Refused(Reason.DISK_FULL, "no room")
-                        : new OsdResponse.Rebuilt(wanted.stream().map(this::rebuild).toList(), new OsdResponse.Foreground(0, 0, 0, 0));
+                        : new OsdResponse.Rebuilt(wanted.stream().map(blob -> rebuild(address, blob)).toList(),
+                                new OsdResponse.Foreground(0, 0, 0, 0));
             }
             case OsdRequest.VerifyShards(var disk, var shards) ->
                 new OsdResponse.Verified(shards.stream().map(shard -> check(disk, shard)).toList());
@@ -303,19 +309,24 @@ final class FakeCluster implements Rpc {
                         : new ShardCheck.Missing(shard);
     }
 
-    private RebuildResult rebuild(RebuildBlob wanted) {
+    private RebuildResult rebuild(String address, RebuildBlob wanted) {
         rebuilds++;
         long sources = wanted.sources().stream()
-                .filter(source -> readable(source.disk())
+                .filter(source -> readable(source.disk()) && !isCut(address, source.address())
                         && on(source.disk()).contains(new ShardId(wanted.pg(), wanted.blob(), source.index())))
                 .map(RebuildBlob.Place::index).distinct().count();
         List<RebuildResult.SourceFault> faults = wanted.sources().stream()
                 .filter(source -> damaged.getOrDefault(source.disk(), Set.of()).contains(new ShardId(PG, wanted.blob(), source.index())))
-                .map(source -> new RebuildResult.SourceFault(source.index(), source.disk(), RebuildResult.Kind.CORRUPT, "crc")).toList();
+                .map(source -> new RebuildResult.SourceFault(source.index(), source.disk(), RebuildResult.Kind.CORRUPT, "crc"))
+                .collect(Collectors.toCollection(ArrayList::new));
+        wanted.sources().stream().filter(source -> isCut(address, source.address())).forEach(
+                source -> faults.add(new RebuildResult.SourceFault(source.index(), source.disk(), RebuildResult.Kind.UNREACHABLE, "cut")));
         List<TargetResult> results = new ArrayList<>();
         for (RebuildBlob.Place target : wanted.targets()) {
             ShardId shard = new ShardId(wanted.pg(), wanted.blob(), target.index());
-            if (on(target.disk()).contains(shard)) {
+            if (isCut(address, target.address())) {
+                results.add(new TargetResult.Failed(target.index(), target.disk(), Reason.DISK_FAILED, "cut"));
+            } else if (on(target.disk()).contains(shard)) {
                 results.add(new TargetResult.AlreadyThere(target.index(), target.disk()));
             } else if (sources < wanted.scheme().k()) {
                 results.add(new TargetResult.Failed(target.index(), target.disk(), Reason.TOO_FEW_SOURCES, sources + " sources"));

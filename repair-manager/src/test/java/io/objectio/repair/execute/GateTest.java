@@ -51,6 +51,19 @@ class GateTest {
     }
 
     @Test
+    @DisplayName("S30: calls that nobody answers are not told as a limit")
+    void saysThatNobodyAnswers() throws Exception {
+        Gate gate = gate(0, 0);
+        now.set(Duration.ofHours(1).toNanos());
+        Gate.Pass pass = gate.enter(disk(1), to(1, 1, false)).orElseThrow();
+        assertThat(gate.reason()).doesNotContain("answered");
+        now.addAndGet(Duration.ofSeconds(11).toNanos());
+        assertThat(gate.reason()).startsWith("no call to an OSD has been answered for 11 s");
+        pass.end();
+        assertThat(gate.reason()).doesNotContain("answered");
+    }
+
+    @Test
     @DisplayName("S30: the limit that is told for the ETA is the lower of the configuration's and the operator's")
     void tellsTheLowerLimit() {
         assertThat(gate(0, 0).brakes().bytesPerSecond()).isZero();

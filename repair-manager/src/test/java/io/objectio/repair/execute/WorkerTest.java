@@ -122,6 +122,20 @@ class WorkerTest {
         assertThat(cluster.problems).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"osd1", "osd3", "worker"})
+    @DisplayName("R25: one cut link of the target's OSD stops no rebuild, and is not tried for each slice")
+    void healsAroundACutLink(String otherEnd) throws Exception {
+        FakeCluster cluster = filled(1, 0, 1_000);
+        cluster.cut.addAll(List.of("osd4", otherEnd));
+        cluster.lose(3, 7);
+        try (Worker _ = start(cluster)) {
+            await(() -> cluster.moved() && cluster.lacking().isEmpty());
+        }
+        assertThat(cluster.problems).isEmpty();
+        assertThat(cluster.rebuilds).isLessThan(1_500);
+    }
+
     @Test
     void makesTwoLostShardsOfABlobInOneReading() throws Exception {
         FakeCluster cluster = filled(1, 0, 100);
