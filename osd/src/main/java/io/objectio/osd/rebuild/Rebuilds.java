@@ -45,7 +45,11 @@ public final class Rebuilds implements Rebuilder {
      * reads wait behind them: with 64 in four OSDs the read queues ran full, and all waited for each other.
      */
     private static final int BLOBS_AT_ONCE = 16;
-    private static final int REQUESTS_AT_ONCE = 8;
+    /**
+     * All calls of two repair managers: with three hosts every shard of a lost disk is made on its own OSD, and a refused call sets its whole task back.
+     * One that waits holds no shard's bytes.
+     */
+    private static final int REQUESTS_AT_ONCE = 24;
     /**
      * While some read, the bytes of others are decoded or synced. A new disk in the place of a lost one gets all shards: with two threads these were all that
      * worked.

@@ -22,8 +22,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -91,6 +93,25 @@ class RebuildsTest {
         assertThat(only(result)).isInstanceOf(TargetResult.Placed.class);
         assertThat(result.bytesRead()).isEqualTo(blob.shardLength());
         cluster.assertHolds(6, blob, 1);
+    }
+
+    @Test
+    @DisplayName("R23: an OSD that gets all shards of a lost disk takes the calls of two repair managers, and no more")
+    void takesAllCallsOfTwoManagers() throws Exception {
+        List<RebuildBlob> blobs = List.of(cluster.wanted(cluster.stored(1, 4096), without(2), cluster.at(2, 6)));
+        CompletableFuture<Void> sources = new CompletableFuture<>();
+        cluster.intercept = _ -> {
+            sources.join();
+            return Optional.empty();
+        };
+        List<CompletableFuture<OsdResponse>> answers = Stream.generate(() -> cluster.send(6, blobs)).limit(2 * 12 + 1).toList();
+        try {
+            RebuildFixture.get(CompletableFuture.anyOf(answers.toArray(CompletableFuture[]::new)));
+        } finally {
+            sources.complete(null);
+        }
+
+        assertThat(answers).map(CompletableFuture::join).filteredOn(OsdResponse.Refused.class::isInstance).hasSize(1);
     }
 
     @Test
