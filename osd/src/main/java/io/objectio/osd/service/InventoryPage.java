@@ -2,6 +2,7 @@ package io.objectio.osd.service;
 
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.store.DiskStore;
+import io.objectio.osd.store.NotListedException;
 import io.objectio.osd.store.ShardEntry;
 import io.objectio.protocol.osd.OsdResponse;
 import java.util.List;
@@ -29,6 +30,8 @@ final class InventoryPage {
                 return read(store, Optional.of(last.shard()), limit);
             }
             return CompletableFuture.completedFuture(new OsdResponse.ShardPage(shards, more));
-        });
+        }).exceptionallyCompose(failure -> failure.getCause() instanceof NotListedException why
+                ? CompletableFuture.completedFuture(Reasons.unavailable(store.stats().state(), String.valueOf(why.getMessage())))
+                : CompletableFuture.failedFuture(failure));
     }
 }

@@ -93,7 +93,7 @@ public interface DiskStore extends AutoCloseable {
     /** Deletes; one result per shard in the order given. What is absent is Deleted: deleting any number of times is fine. */
     CompletableFuture<List<DeleteResult>> delete(List<ShardId> shards);
 
-    /** Shards by id, greater than after, at most limit (1 to 10,000): a page of the inventory, with what is lost of it. */
+    /** Shards by id, greater than after, at most limit (1 to 10,000): a page of the inventory, with what is lost of it. May fail with {@link NotListedException}. */
     CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit);
 
     /** What a service of this disk has noted under the name; empty if nothing, or nothing that can be read. */

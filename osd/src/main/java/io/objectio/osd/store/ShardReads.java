@@ -104,14 +104,14 @@ final class ShardReads {
         // No page is something else than an empty one, which says that there is nothing behind.
         return parts.backgroundReads().<Listed>submit(() -> listNow(after, limit), why -> new Listed(List.of(), why))
                 .map(queued -> queued.thenApply(Listed::page))
-                .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("the read queue is full or closed")));
+                .orElseGet(() -> CompletableFuture.failedFuture(new NotListedException("the read queue is full or closed")));
     }
 
     /** givenUp: why there is no page; empty: there is one. */
     private record Listed(List<ShardEntry> entries, String givenUp) {
         List<ShardEntry> page() {
             if (!givenUp.isEmpty()) {
-                throw new IllegalStateException(givenUp);
+                throw new NotListedException(givenUp);
             }
             return entries;
         }
@@ -122,10 +122,10 @@ final class ShardReads {
             return new Listed(inventory.page(after, limit), "");
         } catch (DiskIoException e) {
             parts.health().readFailed(e);
-            return new Listed(List.of(), e.toString());
+            return new Listed(List.of(), "no inventory: " + e.getMessage());
         } catch (IndexException e) {
             parts.health().report(e.event(DiskEvent.READ_ERROR), String.valueOf(e.getMessage()));
-            return new Listed(List.of(), e.toString());
+            return new Listed(List.of(), "no inventory: " + e.getMessage());
         }
     }
 }

@@ -17,6 +17,7 @@ import io.objectio.osd.store.DeleteResult;
 import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStats;
 import io.objectio.osd.store.DiskStore;
+import io.objectio.osd.store.NotListedException;
 import io.objectio.osd.store.ReplayStatus;
 import io.objectio.osd.store.SegmentFigures;
 import io.objectio.osd.store.ShardEntry;
@@ -57,6 +58,7 @@ public final class MemoryStore implements DiskStore {
     /** So many checks find the queue full. */
     public volatile int busy;
     public final Set<ShardId> quarantined = new HashSet<>();
+    boolean listingFails;
     public final Map<Writing, Object> writing = new java.util.HashMap<>();
     public DiskState state = DiskState.HEALTHY;
     public String stateCause = "";
@@ -287,6 +289,9 @@ public final class MemoryStore implements DiskStore {
 
     @Override
     public CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit) {
+        if (listingFails) {
+            return CompletableFuture.failedFuture(new NotListedException("Input/output error"));
+        }
         return done((after.isPresent() ? shards.tailMap(after.get(), false) : shards).values().stream().limit(limit)
                 .map(stored -> new ShardEntry(stored.head().shard(), stored.bytes().length(), stored.crc(),
                         quarantined.contains(stored.head().shard())))

@@ -411,6 +411,8 @@ class OsdHandlerTest {
         assertThat(second.more()).isFalse();
         refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 0), META), Reason.BAD_REQUEST);
         refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 10_001), META), Reason.BAD_REQUEST);
+        store.listingFails = true;
+        refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 10), META), Reason.DISK_FAILED);
         store.state = DiskState.AWAY;
         refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 10), META), Reason.DISK_AWAY);
     }

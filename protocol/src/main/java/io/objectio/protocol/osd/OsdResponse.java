@@ -74,7 +74,11 @@ public sealed interface OsdResponse extends Message {
     record ShardEntry(ShardId shard, long length, int shardCrc) {}
 
     /** It was not done; reason says whether another try can help. */
-    record Refused(Reason reason, String message) implements OsdResponse {}
+    record Refused(Reason reason, String message) implements OsdResponse {
+        /** As operators read it within another message. */
+        @Override
+        public String toString() { return reason + ": " + message; }
+    }
 
     /** A shard as its record has it; the manifest is empty on shards that carry none. */
     record Described(long length, int shardCrc, Bytes manifest) implements OsdResponse {}
