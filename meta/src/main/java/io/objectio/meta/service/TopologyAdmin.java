@@ -19,12 +19,14 @@ final class TopologyAdmin {
 
     private final MetaLog metaLog;
     private final StateCache cache;
+    private final RepairDesk desk;
     private final long memberSilentMillis;
 
     /** memberSilentMillis: after which a metadata node counts as down. */
-    TopologyAdmin(MetaLog metaLog, StateCache cache, long memberSilentMillis) {
+    TopologyAdmin(MetaLog metaLog, StateCache cache, RepairDesk desk, long memberSilentMillis) {
         this.metaLog = metaLog;
         this.cache = cache;
+        this.desk = desk;
         this.memberSilentMillis = memberSilentMillis;
     }
 
@@ -44,7 +46,8 @@ final class TopologyAdmin {
         Set<String> gateways = reader.openSessions().stream().filter(session -> session.role() == RpcPeer.Role.GATEWAY)
                 .map(MetaReader.OpenSession::owner).collect(Collectors.toSet());
         var members = metaLog.member().status().members();
-        return new StopAdvisor(map, members, gateways, reader::health, memberSilentMillis).check(target).<Message>map(check -> check)
+        return new StopAdvisor(map, members, gateways, reader::health, desk.view(reader).findings(), memberSilentMillis).check(target)
+                .<Message>map(check -> check)
                 .orElseGet(() -> new MetaResponse.Failed(MetaError.NO_SUCH_OSD, "nothing here is called '" + target + "'. OSDs: "
                         + names(map.osds().stream().map(osd -> osd.id().name())) + "; hosts: "
                         + names(map.disks().stream().map(disk -> disk.domain().host())) + "; metadata nodes: "
