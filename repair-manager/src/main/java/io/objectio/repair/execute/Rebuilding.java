@@ -1,6 +1,7 @@
 package io.objectio.repair.execute;
 
 import io.objectio.codec.layout.StripeLayout;
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
@@ -87,15 +88,20 @@ final class Rebuilding {
         return made;
     }
 
-    /** Tries other OSDs with one blob, and gives the rest to the first that makes it. Empty if none does. */
+    /** Tries other OSDs with two blobs, as one may be past repair, and gives the rest to the first that makes either. Empty if none does. */
     private Map<ShardId, Made> byDetour(List<BlobPlan> plans, CodingScheme scheme, boolean endangered)
             throws OutOfReachException, InterruptedException {
-        BlobPlan first = plans.getFirst();
-        for (Place via : Detours.candidates(meta.map(first.blob().row().pgEpoch()), first, scheme.k())) {
-            Map<ShardId, Made> made = ask(List.of(first), _ -> via, scheme, endangered);
-            if (Placing.outcome(first, first.firstTarget().index(), made) instanceof Outcome.Durable) {
-                detours.found(first.firstTarget(), via);
-                made.putAll(ask(plans.subList(1, plans.size()), _ -> via, scheme, endangered));
+        ClusterMap map = meta.map(plans.getFirst().blob().row().pgEpoch());
+        List<BlobPlan> hopeful = plans.stream().filter(plan -> !Detours.candidates(map, plan, scheme.k()).isEmpty()).toList();
+        if (hopeful.isEmpty()) {
+            return Map.of();
+        }
+        List<BlobPlan> probes = Stream.of(hopeful.getFirst(), hopeful.getLast()).distinct().toList();
+        for (Place via : Detours.candidates(map, probes.getFirst(), scheme.k())) {
+            Map<ShardId, Made> made = ask(probes, _ -> via, scheme, endangered);
+            if (probes.stream().anyMatch(plan -> Placing.outcome(plan, plan.firstTarget().index(), made) instanceof Outcome.Durable)) {
+                detours.found(probes.getFirst().firstTarget(), via);
+                made.putAll(ask(plans.stream().filter(plan -> !probes.contains(plan)).toList(), _ -> via, scheme, endangered));
                 return made;
             }
         }
