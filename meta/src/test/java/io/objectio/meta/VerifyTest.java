@@ -176,6 +176,24 @@ class VerifyTest {
         assertThat(sum(verifyFull(), AdminResponse.VerifiedPage::unreferenced)).isZero();
     }
 
+    @Test
+    @DisplayName("S81: shards that FAILED disks still give keep a blob readable, and are missing as they are for repair status")
+    void shardsOfFailedDisksAreNoRedundancy() throws Exception {
+        PgRow pg = fixture.awaitGroups(meta).pgs().getFirst();
+        for (FakeOsd.Key key : putObject(pg, fixture.createBucket(meta, session, 1, "photos")).subList(0, 3)) {
+            fixture.submit(meta, SessionId.NONE, 0, new Mutation.FailDisk(key.disk(), Incarnation.of(1, 1)));
+        }
+
+        List<AdminResponse.VerifiedPage> pages = verifyFull();
+        var object = (AdminResponse.ObjectVerified) fixture.ask(meta, new AdminRequest.VerifyObject("photos", "key", Optional.empty()));
+
+        assertThat(sum(pages, AdminResponse.VerifiedPage::missing)).isEqualTo(3);
+        assertThat(sum(pages, AdminResponse.VerifiedPage::unrecoverable)).isZero();
+        assertThat(object.shards()).allMatch(shard -> shard.health() == ShardHealth.OK).extracting(AdminResponse.VerifiedShard::sound)
+                .containsExactly(false, false, false, true, true, true);
+        assertThat(((AdminResponse.RepairStatus) fixture.ask(meta, new AdminRequest.GetRepairStatus())).waiting()).isPositive();
+    }
+
     private List<AdminResponse.VerifiedPage> verifyFull() throws Exception {
         List<AdminResponse.VerifiedPage> pages = new ArrayList<>();
         do {

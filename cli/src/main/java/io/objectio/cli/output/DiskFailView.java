@@ -16,7 +16,10 @@ public record DiskFailView(AdminResponse.DiskFailPlan plan) implements View {
         AdminResponse.Disk disk = plan.disk();
         if (plan.done()) {
             return List.of("DISK FAIL: done",
-                    disk.path() + " of " + disk.osd().name() + " is FAILED; " + Units.count(losing()) + " objects have lost a shard.",
+                    disk.path() + " of " + disk.osd().name() + " is FAILED; "
+                            + (losing() == 0
+                                    ? "no more shards are missing than before."
+                                    : Units.count(losing()) + " objects have lost a shard."),
                     "What it held is rebuilt on other disks. See: objectio-cli repair status --watch");
         }
         Map<String, String> values = new LinkedHashMap<>();

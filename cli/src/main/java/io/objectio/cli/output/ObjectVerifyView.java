@@ -49,12 +49,12 @@ public record ObjectVerifyView(AdminResponse.ObjectVerified verified) implements
 
     private static String line(VerifiedShard shard, boolean wide, boolean colour) {
         String what = switch (shard.health()) {
-            case OK -> "OK (crc: " + Units.crc(shard.actualCrc()) + ")";
+            case OK -> "OK (crc: " + Units.crc(shard.actualCrc()) + ")" + (shard.sound() ? "" : ", " + shard.detail());
             case CORRUPT -> "CORRUPT (expected: " + Units.crc(shard.expectedCrc()) + ", got: " + Units.crc(shard.actualCrc()) + ")";
             case MISSING -> "MISSING (" + place(shard) + ")";
             case UNREACHABLE -> "UNREACHABLE (" + place(shard) + (shard.detail().isEmpty() ? "" : ": " + shard.detail()) + ")";
         };
-        Tone tone = shard.health() == ShardHealth.OK ? Tone.GOOD : Tone.BAD;
+        Tone tone = shard.sound() ? Tone.GOOD : Tone.BAD;
         String line = "Shard " + (shard.index() + 1) + ": " + (colour ? tone.paint(what) : what);
         return wide && (shard.health() == ShardHealth.OK || shard.health() == ShardHealth.CORRUPT) ? line + "  " + place(shard) : line;
     }
@@ -72,7 +72,8 @@ public record ObjectVerifyView(AdminResponse.ObjectVerified verified) implements
         String text = healthy(weakest.getValue()) + " healthy shards available"
                 + (blobs.size() > 1 ? " in blob " + (weakest.getKey() + 1) + ", the weakest of " + blobs.size() : "");
         if (recoverable()) {
-            return "YES (" + text + ")";
+            long unsound = healthy(weakest.getValue()) - weakest.getValue().stream().filter(VerifiedShard::sound).count();
+            return "YES (" + text + (unsound > 0 ? ", " + unsound + " of them on FAILED disks" : "") + ")";
         }
         long silent = count(weakest.getValue(), ShardHealth.UNREACHABLE);
         return "NO (" + text + ", " + verified.k() + " needed" + (silent > 0 ? "; " + silent + " more did not answer" : "") + ")";
@@ -95,6 +96,6 @@ public record ObjectVerifyView(AdminResponse.ObjectVerified verified) implements
     public ExitCode exitCode() {
         return !recoverable()
                 ? ExitCode.DATA_AT_RISK
-                : verified.shards().stream().allMatch(shard -> shard.health() == ShardHealth.OK) ? ExitCode.OK : ExitCode.NOT_HEALTHY;
+                : verified.shards().stream().allMatch(VerifiedShard::sound) ? ExitCode.OK : ExitCode.NOT_HEALTHY;
     }
 }

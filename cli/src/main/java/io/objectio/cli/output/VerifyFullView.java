@@ -49,7 +49,7 @@ public record VerifyFullView(long blobs, long shards, long corrupt, long missing
         lines.add("FULL VERIFICATION");
         Map<String, String> values = new LinkedHashMap<>();
         values.put("Blobs", Units.count(blobs) + " checked, " + Units.count(unrecoverable) + " not recoverable");
-        values.put("Shards", Units.count(shards) + " read");
+        values.put("Shards", Units.count(shards) + " checked");
         values.put("Corrupt", Units.count(corrupt) + " shards");
         values.put("Missing", Units.count(missing) + " shards");
         values.put("Unreachable", Units.count(unreachable) + " shards");

@@ -449,6 +449,16 @@ class TablesTest {
     }
 
     @Test
+    void objectVerifyDoesNotCountOnAFailedDisk() {
+        List<VerifiedShard> shards = new ArrayList<>(shards(0, ShardHealth.OK));
+        shards.set(0, new VerifiedShard(0, 0, ShardHealth.OK, 1, 1, "osd1", "/dev/vdb", "on a FAILED disk"));
+
+        assertThat(verify(shards)).isEqualTo(8);
+        assertThat(console.out).startsWith("Shard 1: OK (crc: 0x00000001), on a FAILED disk")
+                .contains("available, 1 of them on FAILED disks)");
+    }
+
+    @Test
     void objectVerifyHeadsEachOfSeveralBlobsAndJudgesByTheWeakest() {
         List<VerifiedShard> shards = new ArrayList<>(shards(0, ShardHealth.OK));
         shards.addAll(shards(1, ShardHealth.MISSING));

@@ -28,7 +28,7 @@ class VerifyFullTest {
         assertThat(console.out).isEqualTo("""
                 FULL VERIFICATION
                 Blobs:       20 checked, 0 not recoverable
-                Shards:      120 read
+                Shards:      120 checked
                 Corrupt:     0 shards
                 Missing:     0 shards
                 Unreachable: 0 shards

@@ -75,7 +75,7 @@ final class RepairAdmin {
         RepairDesk.View view = desk.view(reader);
         int moving = (int) map.pgs().stream().flatMap(pg -> pg.slots().stream()).filter(Slot::moving).count();
         long waiting = map.pgs().stream().flatMap(pg -> pg.slots().stream())
-                .filter(slot -> !slot.moving() && !map.readable(slot.current())).count();
+                .filter(slot -> !slot.moving() && !map.there(slot.current())).count();
         long queue = RepairDesk.queue(counts);
         return new AdminResponse.RepairStatus(settings.paused(), settings.bytesPerSecond(), queue, Math.min(queue, view.inFlight()),
                 view.completed(),
@@ -155,7 +155,7 @@ final class RepairAdmin {
     }
 
     private static String noDisk(ClusterMap map, long slots) {
-        return slots + " slots are on disks that are away: they are waited for, or there is no other disk to take them ("
+        return slots + " slots are on disks that are away or have failed: they are waited for, or there is no other disk to take them ("
                 + map.disks().stream().filter(disk -> map.writable(disk.id())).count() + " disks take shards)";
     }
 

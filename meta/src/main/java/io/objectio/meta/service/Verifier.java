@@ -2,16 +2,15 @@ package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
-import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdRow;
-import io.objectio.common.cluster.PgRow;
-import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.command.Command.DamagedShard;
+import io.objectio.meta.service.ShardChecks.Expected;
+import io.objectio.meta.service.ShardChecks.Found;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.ShardHealth;
@@ -20,22 +19,19 @@ import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.BlobRow;
-import io.objectio.protocol.meta.MetaResponse.ShardException;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
-import io.objectio.protocol.osd.OsdResponse.ShardCheck;
+import io.objectio.protocol.osd.OsdResponse.Reason;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -50,8 +46,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Verifier {
     private static final Logger log = LoggerFactory.getLogger(Verifier.class);
-    private static final Duration DEADLINE = Duration.ofSeconds(60);
-    private static final int MAX_SHARDS_PER_CALL = 256;
     private static final int MAX_PAGE_BLOBS = 256;
     private static final long MAX_PAGE_BYTES = 128L << 20;
     private static final int INVENTORY_PAGE = 2_000;
@@ -62,18 +56,15 @@ final class Verifier {
     private final StateCache cache;
     private final RepairDesk desk;
     private final Rpc rpc;
+    private final ShardChecks checks;
 
     Verifier(FreshReads reads, StateCache cache, RepairDesk desk, Rpc rpc) {
         this.reads = reads;
         this.cache = cache;
         this.desk = desk;
         this.rpc = rpc;
+        this.checks = new ShardChecks(rpc);
     }
-
-    /** A shard, where the metadata has it (nowhere: MISSING row), and the CRC that its commit gave it. */
-    private record Expected(int blob, ShardId shard, Optional<DiskId> disk, int crc) {}
-
-    private record Found(ShardHealth health, int crc, String detail) {}
 
     // ---- one object
 
@@ -85,8 +76,8 @@ final class Verifier {
     }
 
     private Message checkObject(String bucket, String key, ObjectSlice.Blobs rows) {
-        List<Expected> expected = expected(rows.map(), rows.blobs());
-        Map<ShardId, Found> found = check(rows.map(), expected);
+        List<Expected> expected = ShardChecks.expected(rows.map(), rows.blobs());
+        Map<ShardId, Found> found = checks.check(rows.map(), expected);
         List<AdminResponse.VerifiedShard> shards = expected.stream().map(shard -> {
             Found what = found.getOrDefault(shard.shard(), new Found(ShardHealth.UNREACHABLE, 0, "no answer"));
             Optional<DiskRow> disk = shard.disk().flatMap(rows.map()::disk);
@@ -127,8 +118,8 @@ final class Verifier {
                     0, 0,
                     0, 0, List.of());
         }
-        List<Expected> expected = expected(page.map(), page.blobs());
-        Map<ShardId, Found> found = check(page.map(), expected);
+        List<Expected> expected = ShardChecks.expected(page.map(), page.blobs());
+        Map<ShardId, Found> found = checks.check(page.map(), expected);
         Tally tally = new Tally();
         Map<BlobId, Integer> good = new HashMap<>();
         for (Expected shard : expected) {
@@ -174,7 +165,10 @@ final class Verifier {
         void count(Expected shard, Found what, ClusterMap map) {
             switch (what.health()) {
                 case OK -> {
-                    return;
+                    if (what.detail().isEmpty()) {
+                        return;
+                    }
+                    missing++;
                 }
                 case CORRUPT -> {
                     corrupt++;
@@ -215,7 +209,7 @@ final class Verifier {
             Message answer = call(address.get(), new OsdRequest.ListShards(disk, after, INVENTORY_PAGE));
             if (answer instanceof OsdResponse.ShardPage(var shards, var more)) {
                 // Nothing is deleted on a disk that FAILED: what it has is looked through when it comes back.
-                boolean kept = map.disk(disk).filter(row -> row.state() == DiskState.FAILED).isPresent();
+                boolean kept = ShardChecks.isFailed(map, disk);
                 // Read after the listing: whatever was committed before it is known by then.
                 List<ShardId> strangers = kept ? List.of() : reads.view(reader -> strangers(reader, shards)).join();
                 strangers.stream().limit(MAX_PROBLEMS)
@@ -279,89 +273,11 @@ final class Verifier {
         return new MetaReader.BlobCursor(PgId.of(Long.parseUnsignedLong(parts[1], 16)), blobAt(parts[2], parts[3]));
     }
 
-    // ---- asking OSDs
-
-    private static List<Expected> expected(ClusterMap map, List<BlobRow> blobs) {
-        List<Expected> expected = new ArrayList<>();
-        for (int number = 0; number < blobs.size(); number++) {
-            BlobRow blob = blobs.get(number);
-            PgRow pg = map.pg(blob.pg()).orElseThrow(() -> new IllegalStateException("no row of group " + blob.pg()));
-            for (int index = 0; index < pg.slots().size(); index++) {
-                expected.add(new Expected(number, new ShardId(blob.pg(), blob.blob(), index), diskOf(pg, blob, index),
-                        blob.shardCrcs().get(index)));
-            }
-        }
-        return expected;
-    }
-
-    private static Optional<DiskId> diskOf(PgRow pg, BlobRow blob, int index) {
-        Optional<ShardException> exception = blob.exceptions().stream().filter(row -> row.index() == index).findFirst();
-        return exception.isPresent()
-                ? exception.get().elsewhere().map(MetaResponse.Elsewhere::disk)
-                : Optional.of(pg.slots().get(index).home(blob.blob())).filter(disk -> !disk.equals(Slot.NOWHERE));
-    }
-
-    private Map<ShardId, Found> check(ClusterMap map, List<Expected> expected) {
-        Map<ShardId, Found> found = new HashMap<>();
-        Map<DiskId, List<Expected>> byDisk = new LinkedHashMap<>();
-        for (Expected shard : expected) {
-            if (shard.disk().isEmpty()) {
-                found.put(shard.shard(), new Found(ShardHealth.MISSING, 0, "recorded as missing"));
-            } else {
-                byDisk.computeIfAbsent(shard.disk().get(), _ -> new ArrayList<>()).add(shard);
-            }
-        }
-        List<CompletableFuture<Map<ShardId, Found>>> answers = new ArrayList<>();
-        byDisk.forEach((disk, shards) -> {
-            for (int from = 0; from < shards.size(); from += MAX_SHARDS_PER_CALL) {
-                answers.add(ask(map, disk, shards.subList(from, Math.min(shards.size(), from + MAX_SHARDS_PER_CALL))));
-            }
-        });
-        answers.forEach(answer -> found.putAll(answer.join()));
-        return found;
-    }
-
-    private CompletableFuture<Map<ShardId, Found>> ask(ClusterMap map, DiskId disk, List<Expected> shards) {
-        Optional<String> address = map.disk(disk).flatMap(row -> map.osd(row.osd())).map(OsdRow::address);
-        if (address.isEmpty()) {
-            return CompletableFuture.completedFuture(all(shards, "no address of disk " + disk));
-        }
-        return rpc.call(address.get(), new OsdRequest.VerifyShards(disk, shards.stream().map(Expected::shard).toList()), DEADLINE)
-                .handle((answer, failure) -> {
-                    if (failure != null || !(answer instanceof OsdResponse.Verified(var checks))) {
-                        return all(shards, failure != null ? String.valueOf(failure.getMessage()) : String.valueOf(answer));
-                    }
-                    Map<ShardId, Integer> crcs = new HashMap<>();
-                    shards.forEach(shard -> crcs.put(shard.shard(), shard.crc()));
-                    Map<ShardId, Found> found = new HashMap<>();
-                    checks.forEach(check -> found.put(check.shard(), found(check, crcs.getOrDefault(check.shard(), 0))));
-                    return found;
-                });
-    }
-
-    private static Map<ShardId, Found> all(List<Expected> shards, String why) {
-        Map<ShardId, Found> found = new HashMap<>();
-        shards.forEach(shard -> found.put(shard.shard(), new Found(ShardHealth.UNREACHABLE, 0, why)));
-        return found;
-    }
-
-    /** Intact by the OSD's own word is not enough: the bytes must be those that the commit named. */
-    private static Found found(ShardCheck check, int expectedCrc) {
-        return switch (check) {
-            case ShardCheck.Intact(var _, var _, var crc) -> crc == expectedCrc
-                    ? new Found(ShardHealth.OK, crc, "")
-                    : new Found(ShardHealth.CORRUPT, crc, "the disk holds other bytes than were committed");
-            case ShardCheck.Corrupt(var _, var _, var crc) -> new Found(ShardHealth.CORRUPT, crc, "");
-            case ShardCheck.Missing(var _) -> new Found(ShardHealth.MISSING, 0, "");
-            case ShardCheck.Unreadable(var _, var why) -> new Found(ShardHealth.UNREACHABLE, 0, why);
-        };
-    }
-
     private Message call(String address, Message request) {
         try {
-            return rpc.call(address, request, DEADLINE).join();
+            return rpc.call(address, request, ShardChecks.DEADLINE).join();
         } catch (CompletionException e) {
-            return new MetaResponse.Failed(MetaError.NO_QUORUM, String.valueOf(e.getMessage()));
+            return new OsdResponse.Refused(Reason.DISK_AWAY, String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
         }
     }
 }

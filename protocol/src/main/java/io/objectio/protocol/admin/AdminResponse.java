@@ -67,7 +67,12 @@ public sealed interface AdminResponse extends Message {
     }
 
     /** blob counts from 0 in the order of the object's bytes; index from 0; disk and osd where the shard should be. */
-    record VerifiedShard(int blob, int index, ShardHealth health, int expectedCrc, int actualCrc, String osd, String disk, String detail) {}
+    record VerifiedShard(int blob, int index, ShardHealth health, int expectedCrc, int actualCrc, String osd, String disk, String detail) {
+        /** Whether it can be relied on. One that is OK and has a detail was read, but from a disk that has FAILED. */
+        public boolean sound() {
+            return health == ShardHealth.OK && detail.isEmpty();
+        }
+    }
 
     /**
      * The counts are of this page alone; the CLI adds them up. done: no further page. problems are for people, at most 100 a page.

@@ -145,7 +145,7 @@ final class CheckRun implements TaskRun {
             try {
                 Message answer = call.getValue().get();
                 if (answer instanceof OsdResponse.Verified(var checks)) {
-                    checks.forEach(check -> seen.put(check.shard(), seen(check, call.getKey(), crcs.getOrDefault(check.shard(), 0))));
+                    checks.forEach(check -> seen.put(check.shard(), seen(map, check, call.getKey(), crcs.getOrDefault(check.shard(), 0))));
                 } else {
                     answer.payload().release();
                     shards.forEach(
@@ -160,12 +160,14 @@ final class CheckRun implements TaskRun {
         return seen;
     }
 
-    private static Seen seen(ShardCheck check, DiskId disk, int expectedCrc) {
+    private static Seen seen(ClusterMap map, ShardCheck check, DiskId disk, int expectedCrc) {
         Optional<DiskId> at = Optional.of(disk);
         return switch (check) {
-            case ShardCheck.Intact(var _, var _, var crc) -> crc == expectedCrc
+            case ShardCheck.Intact(var _, var _, var crc) when crc != expectedCrc ->
+                new Seen(State.DAMAGED, at, "its disk has other bytes than were committed");
+            case ShardCheck.Intact _ -> map.there(disk)
                     ? new Seen(State.GOOD, at, "")
-                    : new Seen(State.DAMAGED, at, "its disk has other bytes than were committed");
+                    : new Seen(State.UNKNOWN, at, "it can still be read, but its disk has FAILED; it waits for the rebuild of that disk");
             case ShardCheck.Corrupt _ -> new Seen(State.DAMAGED, at, "its bytes are damaged");
             case ShardCheck.Missing _ -> new Seen(State.ABSENT, at, "its disk does not have it");
             case ShardCheck.Unreadable(var _, var why) -> new Seen(State.UNKNOWN, at, why);

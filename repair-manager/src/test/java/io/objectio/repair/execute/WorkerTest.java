@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.config.ByteRate;
 import io.objectio.common.config.ByteSize;
+import io.objectio.common.id.BlobId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Ticker;
@@ -134,6 +135,33 @@ class WorkerTest {
         }
         assertThat(cluster.problems).isEmpty();
         assertThat(cluster.rebuilds).isLessThan(1_500);
+    }
+
+    @Test
+    @DisplayName("R25: a blob that nobody can make does not hide the way around a cut link")
+    void findsADetourBehindAnUnrepairableBlob() throws Exception {
+        FakeCluster cluster = filled(1, 0, CONFIG.batchBlobs());
+        BlobId first = cluster.blobs.firstKey();
+        cluster.on(FakeCluster.disk(5)).removeIf(shard -> shard.blob().equals(first));
+        cluster.on(FakeCluster.disk(6)).removeIf(shard -> shard.blob().equals(first));
+        cluster.cut.addAll(List.of("osd4", "worker"));
+        cluster.lose(3, 7);
+        try (Worker _ = start(cluster)) {
+            await(() -> cluster.lacking().stream().allMatch(shard -> shard.blob().equals(first)));
+        }
+        assertThat(cluster.problems).isEmpty();
+    }
+
+    @Test
+    @DisplayName("S67: an object is not called healthy while a shard of it is on a FAILED disk")
+    void aShardOfAFailedDiskIsNotReportedGood() throws Exception {
+        FakeCluster cluster = filled(1, 0, 1);
+        cluster.states.put(2, DiskState.FAILED);
+        cluster.doubted.add(new CheckedBlob(PG, blob(1), List.of(0, 1)));
+        try (Worker _ = start(cluster)) {
+            await(() -> !cluster.ended.isEmpty());
+        }
+        assertThat(cluster.ended.getFirst().shards()).extracting(RepairReport.Shard::good).containsExactly(true, false);
     }
 
     @Test
