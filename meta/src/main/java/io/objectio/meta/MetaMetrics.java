@@ -18,7 +18,7 @@ final class MetaMetrics {
                         .forEach(osd -> sample.is(osd.state() == OsdState.UP ? 1 : 0, osd.id().name())),
                 "osd");
         metrics.gauge("objectio_blobs",
-                "Objects, counted by their blobs' owners, by the number of shards that are not there; counted from the metadata's rows",
+                "Objects, counted by their blobs' owners, by the number of shards that are not there; counted from the metadata's rows and findings",
                 sample -> service.get().map(MetaService::counts).ifPresent(now -> {
                     for (int missing = 0; missing < now.missing().size(); missing++) {
                         sample.is((double) now.missing().get(missing), Integer.toString(missing));

@@ -43,6 +43,7 @@ final class AdminService implements AutoCloseable {
     private final MetaLog metaLog;
     private final FreshReads reads;
     private final StateCache cache;
+    private final RepairDesk desk;
     private final Heartbeats heartbeats;
     private final Ticker ticker;
     private final RandomSource random;
@@ -65,6 +66,7 @@ final class AdminService implements AutoCloseable {
         this.metaLog = metaLog;
         this.reads = reads;
         this.cache = cache;
+        this.desk = desk;
         this.heartbeats = heartbeats;
         this.ticker = around.ticker();
         this.random = around.random();
@@ -72,7 +74,7 @@ final class AdminService implements AutoCloseable {
         this.removalAdmin = new RemovalAdmin(config.removal(), metaLog, reads, heartbeats, orphans, ticker);
         this.verifier = new Verifier(reads, cache, desk, around.rpc());
         this.reconciler = new Reconciler(reads, cache, metaLog, around.rpc());
-        this.diskAdministration = new DiskAdministration(metaLog, reads, cache, around.rpc(), around.scheduler(), this::disk);
+        this.diskAdministration = new DiskAdministration(metaLog, reads, cache, desk, around.rpc(), around.scheduler(), this::disk);
         this.scrubAdmin = new ScrubAdmin(reads, cache, around.rpc());
         this.repairAdmin = new RepairAdmin(reads, cache, metaLog, desk, new ObjectNames(reads, cache, around.rpc()));
         this.layout = new LayoutAdmin(metaLog, reads, cache, heartbeats, diskAdministration,
@@ -183,7 +185,7 @@ final class AdminService implements AutoCloseable {
 
     private Message clusterStatus(MetaReader reader) {
         ClusterMap map = cache.map(reader);
-        Counts counts = reader.health(map);
+        Counts counts = desk.health(reader, map);
         long writable = map.pgs().stream().filter(pg -> map.writability(pg) == Writability.WRITABLE).count();
         long degraded = map.pgs().stream().filter(pg -> map.writability(pg) != Writability.WRITABLE).count();
         return new AdminResponse.ClusterStatus(map.cluster().toString(), osds(map), disks(reader, map), groupReport.own(), map.pgs().size(),

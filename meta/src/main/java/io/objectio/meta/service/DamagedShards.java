@@ -55,7 +55,7 @@ final class DamagedShards {
         List<DamagedShard> found = new ArrayList<>();
         List<ShardId> mended = new ArrayList<>();
         for (RepairReport.Shard shard : shards) {
-            ShardId id = new ShardId(shard.pg(), shard.blob(), shard.index());
+            ShardId id = shard.id();
             if (shard.lasting() && !reader.isDamaged(id)) {
                 found.add(new DamagedShard(id, shard.disk(), shard.problem()));
             } else if (shard.good() && reader.isDamaged(id)) {

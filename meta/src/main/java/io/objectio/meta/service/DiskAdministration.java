@@ -48,16 +48,18 @@ final class DiskAdministration {
     private final MetaLog metaLog;
     private final FreshReads reads;
     private final StateCache cache;
+    private final RepairDesk desk;
     private final Rpc rpc;
     private final Scheduler scheduler;
     private final BiFunction<MetaReader, DiskRow, AdminResponse.Disk> shown;
 
     /** shown: a disk as the tables have it. */
-    DiskAdministration(MetaLog metaLog, FreshReads reads, StateCache cache, Rpc rpc, Scheduler scheduler,
+    DiskAdministration(MetaLog metaLog, FreshReads reads, StateCache cache, RepairDesk desk, Rpc rpc, Scheduler scheduler,
             BiFunction<MetaReader, DiskRow, AdminResponse.Disk> shown) {
         this.metaLog = metaLog;
         this.reads = reads;
         this.cache = cache;
+        this.desk = desk;
         this.rpc = rpc;
         this.scheduler = scheduler;
         this.shown = shown;
@@ -105,8 +107,8 @@ final class DiskAdministration {
         }
         DiskRow disk = found.get();
         ClusterMap without = without(map, disk);
-        Counts before = reader.health(map);
-        Counts after = reader.health(without);
+        Counts before = desk.health(reader, map);
+        Counts after = desk.health(reader, without);
         String refusal = after.lost() > before.lost() && !request.acceptDataLoss()
                 ? String.format(Locale.ROOT, "%,d objects would be left with fewer shards than it takes to read them: wait until repair"
                         + " has made the missing ones anew, or bring back disks that are away", after.lost() - before.lost())
@@ -154,13 +156,13 @@ final class DiskAdministration {
     }
 
     /** Why the disk that the rows have at the path must not be made anew; empty if nothing speaks against it. */
-    private static String obstacle(MetaReader reader, ClusterMap map, DiskRow disk, boolean force) {
+    private String obstacle(MetaReader reader, ClusterMap map, DiskRow disk, boolean force) {
         if (disk.state() != DiskState.FAILED) {
             return disk.osd() + "'s disk at " + disk.path() + " is " + disk.state() + ". To replace it give it up first: osd disk-fail "
                     + disk.osd() + " " + disk.path();
         }
         long waiting = map.pgs().stream().filter(pg -> pg.names(disk.id())).count();
-        Counts counts = reader.health(map);
+        Counts counts = desk.health(reader, map);
         if (force && waiting > 0 && counts.lost() > 0) {
             return String.format(Locale.ROOT,
                     "%,d placement groups still use the disk, and %,d objects have too few shards without it: what can"

@@ -9,6 +9,7 @@ import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminResponse.LostObject;
 import io.objectio.protocol.admin.AdminResponse.LostObjectsAre;
 import io.objectio.protocol.meta.Extent;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.BlobRow;
@@ -31,8 +32,8 @@ final class LostObjects {
 
     private LostObjects() {}
 
-    static LostObjectsAre page(MetaReader reader, ClusterMap map, String after) {
-        Counts counts = after.isEmpty() ? reader.health(map) : reader.countsBy(map);
+    static LostObjectsAre page(MetaReader reader, ClusterMap map, List<Finding> findings, String after) {
+        Counts counts = after.isEmpty() ? reader.health(map, findings) : reader.countsBy(map);
         String[] place = after.split("/", 2);
         List<Map.Entry<BucketId, String>> buckets = ObjectNames.buckets(reader).entrySet().stream()
                 .filter(bucket -> bucket.getValue().compareTo(place[0]) >= 0).sorted(Map.Entry.comparingByValue()).limit(2).toList();
@@ -44,7 +45,7 @@ final class LostObjects {
         String last = name.equals(place[0]) && place.length == 2 ? place[1] : "";
         MetaResponse.ObjectPage keys = (MetaResponse.ObjectPage) reader
                 .answer(new MetaRequest.ListObjects(bucket, "", last, "", PAGE_KEYS));
-        Predicate<BlobRow> isLost = reader.lost(map);
+        Predicate<BlobRow> isLost = reader.lost(map, findings);
         List<LostObject> lost = new ArrayList<>();
         int looked = 0;
         for (int extents = 0; looked < keys.objects().size() && extents < PAGE_EXTENTS; looked++) {

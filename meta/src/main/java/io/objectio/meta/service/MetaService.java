@@ -149,7 +149,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     /** What is whole and what is not, of the state as it is applied here. */
     public Counts counts() {
         try (MetaReader reader = metaLog.read()) {
-            return reader.health(reader.map());
+            return desk.health(reader, reader.map());
         }
     }
 

@@ -59,7 +59,8 @@ final class RepairAdmin {
         return switch (request) {
             case AdminRequest.GetRepairStatus _ -> reads.view(this::status).join();
             case AdminRequest.ListRepairs(var state, var after, var limit) -> list.page(state, after, limit);
-            case AdminRequest.ListLostObjects(var after) -> reads.view(reader -> LostObjects.page(reader, cache.map(reader), after)).join();
+            case AdminRequest.ListLostObjects(var after) ->
+                reads.view(reader -> LostObjects.page(reader, cache.map(reader), desk.openFindings(), after)).join();
             case AdminRequest.RepairControl(var action, var bytesPerSecond) -> control(action, bytesPerSecond);
             case AdminRequest.StartRepair(var scope) -> start(scope);
             case AdminRequest.RepairObject(var bucket, var key, var from) -> object(bucket, key, from);
@@ -70,7 +71,7 @@ final class RepairAdmin {
 
     AdminResponse.RepairStatus status(MetaReader reader) {
         ClusterMap map = cache.map(reader);
-        Counts counts = reader.health(map);
+        Counts counts = desk.health(reader, map);
         RepairSettings settings = reader.repairSettings();
         RepairDesk.View view = desk.view(reader);
         int moving = (int) map.pgs().stream().flatMap(pg -> pg.slots().stream()).filter(Slot::moving).count();
@@ -151,7 +152,10 @@ final class RepairAdmin {
         if (damaged > 0) {
             return damaged + " shards cannot be made again; `objectio-cli repair list --state unrepairable` names them";
         }
-        return view.findings() > 0 ? "looks at shards that were found damaged or absent" : "nothing to repair";
+        return view.findings() > 0
+                ? "looks at shards that were found damaged or absent"
+                        + view.findingsRest().map(cause -> "; the last try failed, tried again later: " + cause).orElse("")
+                : "nothing to repair";
     }
 
     private static String noDisk(ClusterMap map, long slots) {

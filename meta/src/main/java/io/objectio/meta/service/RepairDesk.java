@@ -6,6 +6,7 @@ import io.objectio.common.id.BlobId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RepairSettings;
@@ -46,7 +47,7 @@ final class RepairDesk {
     private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(200).toNanos();
     private static final int CHECK_BLOBS = 64;
     private static final int MAX_TASKS = 64;
-    /** A finding that cannot be looked at so often in a row is left to scrub. */
+    /** A finding that cannot be looked at so often in a row rests. */
     private static final int MAX_CHECK_TRIES = 8;
 
     /** Blobs to look at, for somebody. */
@@ -68,6 +69,7 @@ final class RepairDesk {
     private final Ticker ticker;
     private final RepairLeases leases = new RepairLeases();
     private final RepairHints hints = new RepairHints();
+    private final OpenFindings open = new OpenFindings();
     private final DamagedShards damaged = new DamagedShards();
     private final RepairRates rates = new RepairRates();
     private final Deque<Checks.Asked> asked = new ArrayDeque<>();
@@ -107,6 +109,7 @@ final class RepairDesk {
         keepPasses(settings, now);
         ClusterMap map = look(reader, now);
         hints.addAgain(damaged.toTryAgain(reader, map, now));
+        hints.addAgain(open.wake(map, now));
         List<RepairTask> tasks = settings.paused()
                 ? List.of()
                 : grant(reader, map, settings, request.worker(), Math.clamp(request.want(), 0, MAX_TASKS), now);
@@ -130,7 +133,9 @@ final class RepairDesk {
 
     synchronized int findings(List<Finding> found) {
         reign();
-        return hints.add(found);
+        int news = hints.add(found);
+        found.stream().filter(finding -> hints.has(finding.shard())).forEach(open::add);
+        return news;
     }
 
     /** Has a worker look at these blobs before anything else. */
@@ -148,9 +153,22 @@ final class RepairDesk {
 
     // ---- figures for operators
 
+    synchronized List<Finding> openFindings() {
+        if (open.size() > 0) {
+            reign();
+        }
+        return open.all();
+    }
+
+    /** What people are told is missing, judged by that map. Reads the rows of each open finding, outside the lock. */
+    Counts health(MetaReader reader, ClusterMap map) {
+        return reader.health(map, openFindings());
+    }
+
     /** What the queue looks like to people, at one moment. */
     record View(List<RepairOrder.Candidate> candidates, Map<RepairOrder.Work, NodeId> active, Map<RepairOrder.Work, String> waiting,
-            int findings, int workers, long inFlight, long completed, Optional<Long> etaSeconds, Optional<String> pace,
+            int findings, Optional<String> findingsRest, int workers, long inFlight, long completed, Optional<Long> etaSeconds,
+            Optional<String> pace,
             RepairRates.Sums speed, List<PassesUnderWay.Seen> passes) {}
 
     synchronized View view(MetaReader reader) {
@@ -160,18 +178,17 @@ final class RepairDesk {
         long queue = queue(reader.countsBy(look(reader, now)));
         rates.queueIs(queue);
         Map<RepairOrder.Work, NodeId> active = new HashMap<>();
-        int looking = hints.size();
         for (RepairLeases.Lease lease : leases.active()) {
-            switch (lease.subject()) {
-                case RepairLeases.Subject.Group(var work) -> active.put(work, lease.worker());
-                case RepairLeases.Subject.Checks(var number) ->
-                    looking += checks.get(number) instanceof Checks.Hinted(var blobs) ? blobs.size() : 0;
+            if (lease.subject() instanceof RepairLeases.Subject.Group(var work)) {
+                active.put(work, lease.worker());
             }
         }
         Map<RepairOrder.Work, String> waiting = new HashMap<>();
         candidates.forEach(candidate -> leases.waiting(new RepairLeases.Subject.Group(candidate.work()), now)
                 .ifPresent(wait -> waiting.put(candidate.work(), wait.cause())));
-        return new View(candidates, active, waiting, looking, rates.workers(now), Math.min(queue, rates.inFlight(now)), rates.completed(),
+        return new View(candidates, active, waiting, open.size(), open.whyResting(), rates.workers(now),
+                Math.min(queue, rates.inFlight(now)),
+                rates.completed(),
                 eta(reader, queue, now), rates.pace(now), rates.speed(now), passes.all(reader.repairSettings()));
     }
 
@@ -197,6 +214,7 @@ final class RepairDesk {
             leases.begin(term);
             rates.begin();
             hints.clear();
+            open.clear();
             damaged.clear();
             checks.clear();
             checkTries.clear();
@@ -311,7 +329,9 @@ final class RepairDesk {
     }
 
     private void checked(MetaReader reader, Checks what, RepairReport.Ended ended, long now) {
-        DamagedShards.news(reader, ended.shards()).ifPresent(this::keep);
+        ended.shards().stream().filter(RepairReport.Shard::good).forEach(shard -> open.settle(shard.id()));
+        List<ShardId> done = ended.progress() ? what.blobs().stream().flatMap(blob -> blob.shards().stream()).toList() : List.of();
+        DamagedShards.news(reader, ended.shards()).ifPresentOrElse(news -> keep(news, done), () -> settle(done));
         switch (what) {
             case Checks.Hinted(var blobs) -> {
                 if (!ended.progress()) {
@@ -326,28 +346,36 @@ final class RepairDesk {
     }
 
     private void again(List<CheckedBlob> blobs, String cause) {
+        int resting = 0;
         for (CheckedBlob blob : blobs) {
             int tries = checkTries.merge(blob.blob(), 1, Integer::sum);
             if (tries < MAX_CHECK_TRIES) {
-                hints.addAgain(blob);
+                hints.addAgain(blob.shards());
             } else {
                 checkTries.remove(blob.blob());
-                log.warn("finding left to scrub blob={} shards={} tries={} cause=\"{}\"", blob.blob(), blob.indexes(), tries, cause);
+                blob.shards().forEach(shard -> open.rest(shard, cause, ticker.nanos()));
+                resting++;
             }
+        }
+        if (resting > 0) {
+            log.warn("findings rest and are tried again later blobs={} tries={} cause=\"{}\"", resting, MAX_CHECK_TRIES, cause);
         }
     }
 
-    /** What was leased and is not being worked on is there for others. */
-    private void keep(Command.KeepDamaged news) {
-        var _ = metaLog.submit(news).whenComplete((_, failure) -> {
+    private synchronized void settle(List<ShardId> shards) { shards.forEach(open::settle); }
+
+    /** The findings that are done count until the rows have taken over. No thread of Raft waits for the lock. */
+    private void keep(Command.KeepDamaged news, List<ShardId> done) {
+        var _ = metaLog.submit(news).whenCompleteAsync((_, failure) -> {
+            settle(done);
             if (failure != null) {
                 log.warn("what was found damaged is not kept, the next read or scrub finds it again shards={} reason={}",
-                        news.found().size(),
-                        String.valueOf(failure.getMessage()));
+                        news.found().size(), String.valueOf(failure.getMessage()));
             }
-        });
+        }, Thread::startVirtualThread);
     }
 
+    /** What was leased and is not being worked on is there for others. */
     private void takeBack(RepairLeases.Lease lease) {
         if (lease.subject() instanceof RepairLeases.Subject.Checks(var number)) {
             Optional.ofNullable(checks.remove(number)).ifPresent(what -> {

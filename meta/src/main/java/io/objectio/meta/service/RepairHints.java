@@ -19,15 +19,12 @@ final class RepairHints {
     static final int MAX_HINTS = 100_000;
 
     private final Set<ShardId> waiting = new LinkedHashSet<>();
-    private long dropped;
 
     /** How many were news. */
     int add(List<Finding> findings) {
         int news = 0;
         for (Finding finding : findings) {
-            if (waiting.size() >= MAX_HINTS && !waiting.contains(finding.shard())) {
-                dropped++;
-            } else if (waiting.add(finding.shard())) {
+            if (waiting.size() < MAX_HINTS && waiting.add(finding.shard())) {
                 news++;
             }
         }
@@ -51,17 +48,12 @@ final class RepairHints {
         return new ArrayList<>(taken.values());
     }
 
-    /** Back to the end of the line after a try that came to nothing. */
-    void addAgain(CheckedBlob blob) {
-        blob.indexes().forEach(index -> waiting.add(new ShardId(blob.pg(), blob.blob(), index)));
-    }
-
     /** At the end of the line, whether or not there is room. */
     void addAgain(List<ShardId> shards) { waiting.addAll(shards); }
 
     int size() { return waiting.size(); }
 
-    long dropped() { return dropped; }
+    boolean has(ShardId shard) { return waiting.contains(shard); }
 
     void clear() { waiting.clear(); }
 }

@@ -22,11 +22,10 @@ import java.util.stream.Collectors;
  * hosts apart. Pure.
  *
  * @param counts   what is missing, judged by a map
- * @param doubted  shards that were found damaged or absent and wait for repair: they are in no count
  * @param silentMillis after which a member counts as down
  */
 record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String> gateways, Function<ClusterMap, Counts> counts,
-        int doubted, long silentMillis) {
+        long silentMillis) {
     /** Empty if nothing is called so. */
     Optional<StopCheck> check(String target) {
         Set<OsdId> osds = map.disks().stream().filter(disk -> disk.osd().name().equals(target) || disk.domain().host().equals(target))
@@ -65,8 +64,7 @@ record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String>
                 ? disk.withState(DiskState.AWAY)
                 : disk));
         long lost = after.lost() - now.lost();
-        boolean reads = lost <= 0;
-        if (!reads) {
+        if (lost > 0) {
             effects.add(String.format(Locale.ROOT, "Reads: %,d objects could not be read until it is back", lost));
         } else {
             int worst = after.missing().size() - 1;
@@ -74,18 +72,16 @@ record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String>
                 worst--;
             }
             int spares = after.missing().size() - 1 - worst;
-            reads = spares > 0 || doubted == 0;
-            effects.add((reads ? "Reads go on: " : "Reads may fail, as " + doubted + " damaged or absent shards wait for repair: ")
-                    + (worst == 0
-                            ? "no object has a shard there"
-                            : "up to " + worst + " shards of an object would be missing, and " + (spares == 0 ? "no" : spares)
-                                    + " more could be lost"));
+            effects.add("Reads go on: " + (worst == 0
+                    ? "no object has a shard there"
+                    : "up to " + worst + " shards of an object would be missing, and " + (spares == 0 ? "no" : spares)
+                            + " more could be lost"));
         }
         LayoutCheck.Outcome disks = new LayoutCheck(map, CodingScheme.RS_4_2, _ -> 0).without(disk -> osds.contains(disk.osd()));
         effects.add(
                 (disks.writes() ? "Writes go on: " : "Writes stop until it is back: ") + disks.disksLeft() + " disks would take shards, "
                         + disks.disksNeeded() + " are needed");
-        return reads && disks.writes();
+        return lost <= 0 && disks.writes();
     }
 
     private boolean withoutMembers(List<GroupStatus.Member> stopped, List<String> effects) {

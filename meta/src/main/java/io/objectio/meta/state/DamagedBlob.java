@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A blob with shards that could not be made again, as the disks are now.
+ * A blob with damaged shards, as the disks are now.
  *
  * @param shards     those that have not come to another disk since; without a disk where they are not there at all
  * @param gone       how many shards are not there at all, as the counts of the state have it

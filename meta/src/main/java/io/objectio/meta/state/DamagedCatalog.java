@@ -10,6 +10,7 @@ import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowBatch;
 import io.objectio.meta.store.RowCursor;
 import io.objectio.meta.store.Rows;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.Fields;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Damaged shards that nobody can make again, for people to see. They go with their blob, or when somebody found them good or has placed them anew.
@@ -53,9 +55,11 @@ final class DamagedCatalog {
         return found;
     }
 
-    /** Their blobs, judged by the disks as the map has them. */
-    static List<DamagedBlob> blobs(Rows rows, ClusterMap map) {
-        return all(rows, Integer.MAX_VALUE).stream()
+    /** Their blobs and those of the findings, judged by the disks as the map has them. */
+    static List<DamagedBlob> blobs(Rows rows, ClusterMap map, List<Finding> findings) {
+        Stream<DamagedShard> found = findings.stream()
+                .map(one -> new DamagedShard(one.shard(), Optional.of(one.disk()), one.kind().name()));
+        return Stream.concat(all(rows, Integer.MAX_VALUE).stream(), found)
                 .collect(Collectors.groupingBy(one -> one.shard().blob(), LinkedHashMap::new, Collectors.toList())).values().stream()
                 .flatMap(shards -> blob(rows, map, shards).stream()).toList();
     }
@@ -66,7 +70,7 @@ final class DamagedCatalog {
             var exceptions = BlobCatalog.exceptions(rows, pg.id(), blob);
             Slots slots = Slots.of(pg, blob, exceptions);
             int gone = slots.gone(map, pg);
-            List<DamagedShard> shards = listed.stream()
+            List<DamagedShard> shards = listed.stream().filter(one -> one.shard().index() < pg.slots().size())
                     .map(one -> (gone >>> one.shard().index() & 1) == 0
                             ? one
                             : new DamagedShard(one.shard(), Optional.empty(), one.problem()))

@@ -21,6 +21,7 @@ import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowCursor;
 import io.objectio.meta.store.RowView;
 import io.objectio.protocol.meta.DiskReport;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -31,7 +32,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -99,7 +99,7 @@ public final class MetaReader implements AutoCloseable {
 
     /** Their blobs, judged by the disks as this map has them. Three look-ups for each. */
     public List<DamagedBlob> damagedBlobs(ClusterMap map) {
-        return DamagedCatalog.blobs(view, map);
+        return DamagedCatalog.blobs(view, map, List.of());
     }
 
     /** Is the shard one of them? */
@@ -255,14 +255,15 @@ public final class MetaReader implements AutoCloseable {
         return CountCatalog.read(view, map);
     }
 
-    /** What people are told: as {@link #countsBy}, and a damaged shard that could not be made again is a missing one. */
-    public Counts health(ClusterMap map) {
-        return countsBy(map).with(damagedBlobs(map));
+    /** What people are told: as {@link #countsBy}, and a shard that could not be made again, or that a finding names where it lies, is a missing one. */
+    public Counts health(ClusterMap map, List<Finding> findings) {
+        return countsBy(map).with(DamagedCatalog.blobs(view, map, findings));
     }
 
     /** Tells the blobs that {@link #health} counts as lost. */
-    public Predicate<MetaResponse.BlobRow> lost(ClusterMap map) {
-        Set<BlobId> damaged = damagedBlobs(map).stream().filter(DamagedBlob::lost).map(DamagedBlob::blob).collect(Collectors.toSet());
+    public Predicate<MetaResponse.BlobRow> lost(ClusterMap map, List<Finding> findings) {
+        Set<BlobId> damaged = DamagedCatalog.blobs(view, map, findings).stream().filter(DamagedBlob::lost).map(DamagedBlob::blob)
+                .collect(Collectors.toSet());
         return row -> damaged.contains(row.blob()) || map.pg(row.pg())
                 .filter(pg -> Integer.bitCount(Slots.of(pg, row.blob(), row.exceptions()).gone(map, pg)) > pg.scheme().m()).isPresent();
     }

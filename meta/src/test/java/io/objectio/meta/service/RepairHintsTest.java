@@ -43,10 +43,10 @@ class RepairHintsTest {
     }
 
     @Test
-    void isBoundedAndCountsWhatDoesNotFit() {
+    void isBounded() {
         hints.add(IntStream.range(0, RepairHints.MAX_HINTS + 10).mapToObj(i -> finding(i, 0)).toList());
 
         assertThat(hints.size()).isEqualTo(RepairHints.MAX_HINTS);
-        assertThat(hints.dropped()).isEqualTo(10);
+        assertThat(hints.has(finding(RepairHints.MAX_HINTS, 0).shard())).isFalse();
     }
 }

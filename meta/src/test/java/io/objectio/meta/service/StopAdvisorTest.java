@@ -28,7 +28,6 @@ class StopAdvisorTest {
     private final List<GroupStatus.Member> members = new ArrayList<>(List.of(member(1, 0), member(2, 100), member(3, 200)));
     private Set<String> gateways = Set.of("gateway1", "gateway2");
     private int hosts = 4;
-    private int doubted;
 
     private static GroupStatus.Member member(int number, long silentMillis) {
         return new GroupStatus.Member("meta" + number, "h" + number + ":9101", number == 1, 100, silentMillis);
@@ -58,7 +57,7 @@ class StopAdvisorTest {
     }
 
     private StopCheck check(String target) {
-        return new StopAdvisor(map(), members, gateways, StopAdvisorTest::counts, doubted, 3_000).check(target).orElseThrow();
+        return new StopAdvisor(map(), members, gateways, StopAdvisorTest::counts, 3_000).check(target).orElseThrow();
     }
 
     @Test
@@ -75,14 +74,6 @@ class StopAdvisorTest {
         StopCheck ofThree = check("osd2");
         assertThat(ofThree.ok()).isFalse();
         assertThat(ofThree.effects()).contains("Writes stop until it is back: 4 disks would take shards, 5 are needed");
-    }
-
-    @Test
-    void theLastSpareIsNotGivenAwayWhileDamagedShardsWait() {
-        doubted = 3;
-        assertThat(check("osd1").ok()).isFalse();
-        assertThat(check("osd1").effects().getFirst()).startsWith("Reads may fail, as 3 damaged");
-        assertThat(check("osd4").ok()).isTrue();
     }
 
     @Test
@@ -103,6 +94,6 @@ class StopAdvisorTest {
 
     @Test
     void nothingOfThatName() {
-        assertThat(new StopAdvisor(map(), members, gateways, StopAdvisorTest::counts, doubted, 3_000).check("osd 9")).isEmpty();
+        assertThat(new StopAdvisor(map(), members, gateways, StopAdvisorTest::counts, 3_000).check("osd 9")).isEmpty();
     }
 }

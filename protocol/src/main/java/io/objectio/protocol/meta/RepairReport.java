@@ -3,6 +3,7 @@ package io.objectio.protocol.meta;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.id.ShardId;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,6 +64,8 @@ public final class RepairReport {
                 throw new IllegalArgumentException("a good shard has no lasting problem: " + blob + " " + index);
             }
         }
+
+        public ShardId id() { return new ShardId(pg, blob, index); }
 
         public boolean good() { return problem.isEmpty(); }
     }

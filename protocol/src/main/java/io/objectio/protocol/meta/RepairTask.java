@@ -2,6 +2,7 @@ package io.objectio.protocol.meta;
 
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.id.ShardId;
 import java.util.List;
 
 /**
@@ -29,5 +30,7 @@ public sealed interface RepairTask {
     /** indexes: the doubted shards. */
     record CheckedBlob(PgId pg, BlobId blob, List<Integer> indexes) {
         public CheckedBlob { indexes = List.copyOf(indexes); }
+
+        public List<ShardId> shards() { return indexes.stream().map(index -> new ShardId(pg, blob, index)).toList(); }
     }
 }

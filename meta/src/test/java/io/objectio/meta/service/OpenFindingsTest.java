@@ -1,0 +1,67 @@
+package io.objectio.meta.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.FailureDomain;
+import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.cluster.OsdState;
+import io.objectio.common.id.BlobId;
+import io.objectio.common.id.ClusterId;
+import io.objectio.common.id.DiskId;
+import io.objectio.common.id.Epoch;
+import io.objectio.common.id.Incarnation;
+import io.objectio.common.id.OsdId;
+import io.objectio.common.id.PgId;
+import io.objectio.common.id.SessionId;
+import io.objectio.common.id.ShardId;
+import io.objectio.protocol.meta.Finding;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class OpenFindingsTest {
+    private static final DiskId DISK = new DiskId(1, 1);
+    private static final long REST = OpenFindings.REST.toNanos();
+
+    private final OpenFindings open = new OpenFindings();
+
+    private static ClusterMap map(DiskState state) {
+        OsdId osd = new OsdId("osd1");
+        return new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 1), List.of(new OsdRow(osd, "h:9200", OsdState.UP)),
+                List.of(new DiskRow(DISK, osd, "/d", Incarnation.of(1, 1), state, 1L << 40, FailureDomain.ofHost("h"))), List.of());
+    }
+
+    private ShardId resting(int blob) {
+        ShardId shard = new ShardId(new PgId(0, 1, 1), new BlobId(SessionId.of(1, 1), blob), 0);
+        open.add(new Finding(shard, DISK, Finding.Kind.CORRUPT));
+        open.rest(shard, "no answer", 0);
+        return shard;
+    }
+
+    @Test
+    void isTriedAgainAfterARestWhenItsDiskIsThere() {
+        ShardId shard = resting(1);
+        assertThat(open.wake(map(DiskState.HEALTHY), REST - 1)).isEmpty();
+        assertThat(open.wake(map(DiskState.AWAY), REST)).isEmpty();
+        assertThat(open.wake(map(DiskState.HEALTHY), 2 * REST)).containsExactly(shard);
+        assertThat(open.wake(map(DiskState.HEALTHY), 3 * REST)).isEmpty();
+        assertThat(open.size()).isEqualTo(1);
+    }
+
+    @Test
+    void goesWithAFailedDisk() {
+        resting(1);
+        assertThat(open.wake(map(DiskState.FAILED), REST)).isEmpty();
+        assertThat(open.all()).isEmpty();
+    }
+
+    @Test
+    void thoseThatFailForGoodTakeTurns() {
+        List<ShardId> all = IntStream.rangeClosed(0, OpenFindings.MAX_WOKEN).mapToObj(this::resting).toList();
+        open.wake(map(DiskState.HEALTHY), REST).forEach(shard -> open.rest(shard, "no answer", REST));
+        assertThat(open.wake(map(DiskState.HEALTHY), 2 * REST)).hasSize(OpenFindings.MAX_WOKEN).startsWith(all.getLast());
+    }
+}
