@@ -53,7 +53,12 @@ public record DiskFailView(AdminResponse.DiskFailPlan plan) implements View {
         return sum;
     }
 
-    private long lastSpare() { return plan.after().isEmpty() ? 0 : Math.max(0, plan.after().getLast() - plan.before().getLast()); }
+    /** Those that become unreadable leave the last column as these enter it. */
+    private long lastSpare() {
+        return plan.after().isEmpty()
+                ? 0
+                : Math.max(0, plan.after().getLast() - plan.before().getLast() + plan.lostAfter() - plan.lostBefore());
+    }
 
     @Override
     public Fields json() {

@@ -37,6 +37,16 @@ class DiskCommandsTest {
     }
 
     @Test
+    @DisplayName("S13: objects that become unreadable do not hide those that lose their last spare")
+    void lastSparesBesideLostObjects() {
+        console.store.answer(new AdminRequest.FailDisk(OSD, "/dev/vdc", true, false),
+                new DiskFailPlan(plan("", false).disk(), List.of(0L, 5L, 4L), 0, List.of(0L, 0L, 5L), 4, 1, 1, 1, "", false));
+
+        assertThat(console.ask("osd", "disk-fail", "osd1", "/dev/vdc", "--dry-run")).isZero();
+        assertThat(console.out).contains("9 lose a shard, 5 of them their last spare, 4 can then not be read");
+    }
+
+    @Test
     @DisplayName("S13: the plan in numbers, with --dry-run alone")
     void planOfDiskFail() {
         console.store.answer(new AdminRequest.FailDisk(OSD, "/dev/vdc", true, false), plan("", false));
