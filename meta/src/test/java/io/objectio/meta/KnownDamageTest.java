@@ -48,6 +48,9 @@ class KnownDamageTest {
     void countsUntilMended() throws Exception {
         find(1, disk(1));
         assertThat(missing()).containsExactly(1L, 1L, 0L);
+        assertThat(((AdminResponse.RepairsAre) store.ask(new AdminRequest.ListRepairs(Optional.empty(), "", 100))).repairs())
+                .extracting(row -> row.what() + " " + row.spares() + " " + row.object().orElse(""))
+                .containsExactly("check 1 photos/damaged");
         RepairTask check = store.awaitTask("rm1");
         assertThat(missing()).containsExactly(1L, 1L, 0L);
         end(check, "");

@@ -12,12 +12,16 @@ import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.Repair;
 import io.objectio.protocol.admin.AdminResponse.RepairState;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * {@code repair list}, in pages: what the desk has to do, damaged shards that cannot be made again, then the blobs that have too few shards, read from the rows. The
@@ -56,6 +60,7 @@ final class RepairList {
         List<DamagedBlob> damaged = reader.damagedBlobs(map);
         if (only.filter(RepairState.UNREPAIRABLE::equals).isEmpty()) {
             view.candidates().forEach(candidate -> all.add(repair(reader, map, with(damaged, candidate), view)));
+            all.addAll(checks(reader, map, view.findingsRest()));
         }
         all.addAll(damaged(damaged, map));
         all.removeIf(one -> only.isPresent() && one.state() != only.get());
@@ -75,6 +80,20 @@ final class RepairList {
         AdminResponse.RepairsAre lost = lost(reader, Optional.empty(), limit - page.size());
         page.addAll(lost.repairs());
         return new AdminResponse.RepairsAre(page, lost.after());
+    }
+
+    /** A row for each group with open findings. rest: why some wait for another try. */
+    private List<Repair> checks(MetaReader reader, ClusterMap map, Optional<String> rest) {
+        List<Finding> findings = desk.openFindings().stream().filter(finding -> !reader.isDamaged(finding.shard())).toList();
+        Set<BlobId> found = findings.stream().map(finding -> finding.shard().blob()).collect(Collectors.toSet());
+        return reader.damagedBlobs(map, findings).stream().filter(blob -> found.contains(blob.blob()) && blob.bad() > blob.gone())
+                .collect(Collectors.groupingBy(DamagedBlob::pg, TreeMap::new, Collectors.toList())).values().stream()
+                .map(blobs -> new Repair(rest.isPresent() ? RepairState.WAITING : RepairState.QUEUED, "check", blobs.getFirst().pg(),
+                        blobs.size() == 1 ? Optional.of(blobs.getFirst().blob()) : Optional.empty(),
+                        blobs.stream().mapToLong(DamagedBlob::owners).sum(),
+                        blobs.stream().mapToInt(DamagedBlob::spares).min().orElseThrow(), Optional.empty(),
+                        "shards found damaged or absent" + rest.map(cause -> "; " + cause).orElse("")))
+                .toList();
     }
 
     private static int parse(String after) {

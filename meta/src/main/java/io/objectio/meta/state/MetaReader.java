@@ -99,7 +99,12 @@ public final class MetaReader implements AutoCloseable {
 
     /** Their blobs, judged by the disks as this map has them. Three look-ups for each. */
     public List<DamagedBlob> damagedBlobs(ClusterMap map) {
-        return DamagedCatalog.blobs(view, map, List.of());
+        return damagedBlobs(map, List.of());
+    }
+
+    /** Those, and the blobs of the findings. */
+    public List<DamagedBlob> damagedBlobs(ClusterMap map, List<Finding> findings) {
+        return DamagedCatalog.blobs(view, map, findings);
     }
 
     /** Is the shard one of them? */
@@ -257,12 +262,12 @@ public final class MetaReader implements AutoCloseable {
 
     /** What people are told: as {@link #countsBy}, and a shard that could not be made again, or that a finding names where it lies, is a missing one. */
     public Counts health(ClusterMap map, List<Finding> findings) {
-        return countsBy(map).with(DamagedCatalog.blobs(view, map, findings));
+        return countsBy(map).with(damagedBlobs(map, findings));
     }
 
     /** Tells the blobs that {@link #health} counts as lost. */
     public Predicate<MetaResponse.BlobRow> lost(ClusterMap map, List<Finding> findings) {
-        Set<BlobId> damaged = DamagedCatalog.blobs(view, map, findings).stream().filter(DamagedBlob::lost).map(DamagedBlob::blob)
+        Set<BlobId> damaged = damagedBlobs(map, findings).stream().filter(DamagedBlob::lost).map(DamagedBlob::blob)
                 .collect(Collectors.toSet());
         return row -> damaged.contains(row.blob()) || map.pg(row.pg())
                 .filter(pg -> Integer.bitCount(Slots.of(pg, row.blob(), row.exceptions()).gone(map, pg)) > pg.scheme().m()).isPresent();
