@@ -6,17 +6,21 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.NodeId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.admin.AdminResponse.RepairState;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -51,7 +55,9 @@ class KnownDamageTest {
         assertThat(((AdminResponse.RepairsAre) store.ask(new AdminRequest.ListRepairs(Optional.empty(), "", 100))).repairs())
                 .extracting(row -> row.what() + " " + row.spares() + " " + row.object().orElse(""))
                 .containsExactly("check 1 photos/damaged");
+        assertThat(states()).containsExactly(RepairState.QUEUED);
         RepairTask check = store.awaitTask("rm1");
+        assertThat(states()).containsExactly(RepairState.ACTIVE);
         assertThat(missing()).containsExactly(1L, 1L, 0L);
         end(check, "");
         assertThat(missing()).containsExactly(2L, 0L, 0L);
@@ -72,7 +78,7 @@ class KnownDamageTest {
             assertThat(tries).as("tries without a rest").isLessThan(20);
             tasks = end(tasks.getFirst(), "its OSD did not answer");
         }
-        assertThat(((AdminResponse.RepairStatus) store.ask(new AdminRequest.GetRepairStatus())).reason()).endsWith("did not answer");
+        assertThat(status().reason()).endsWith("did not answer");
         assertThat(missing()).containsExactly(1L, 1L, 0L);
     }
 
@@ -91,6 +97,79 @@ class KnownDamageTest {
                 .contains("Reads: 1 objects could not be read until it is back");
     }
 
+    @Test
+    @DisplayName("R22: the blob with two damaged shards comes first and in one task, however late and far apart they were found")
+    void theMostDamagedComesFirst() throws Exception {
+        findInOtherBlobs(100, 200);
+        find(0, disk(0));
+        findInOtherBlobs(200, 300);
+        find(1, disk(1));
+
+        assertThat(store.awaitTask("rm1", RepairTask.Check.class).blobs())
+                .startsWith(new RepairTask.CheckedBlob(pg.id(), blob, List.of(0, 1)));
+    }
+
+    @Test
+    @DisplayName("R22: a finding moves up when another shard of its blob goes with a disk")
+    void aFindingMovesUpWhenADiskFails() throws Exception {
+        findInOtherBlobs(100, 200);
+        find(1, disk(1));
+        giveUp(disk(0), false);
+
+        assertThat(store.awaitTask("rm1", RepairTask.Check.class).blobs().getFirst().blob()).isEqualTo(blob);
+    }
+
+    @Test
+    void whatWasMendedIsNotReadAgainForTheFailureOfAnotherBlob() throws Exception {
+        find(1, disk(1));
+        findInOtherBlobs(100, 101);
+        var ended = new RepairReport.Ended(store.awaitTask("rm1").lease(), false, "no answer", List.of(seen("", false)));
+
+        var again = (RepairTask.Check) store.lease("rm1", List.of(), List.of(ended)).tasks().getFirst();
+        assertThat(again.blobs()).extracting(one -> one.blob().counter()).containsExactly(100L);
+    }
+
+    @Test
+    void whatIsPastRepairCountsThoughItsListHasNoRoom() throws Exception {
+        find(1, disk(1));
+        var ended = new RepairReport.Ended(store.awaitTask("rm1").lease(), true, "", Collections.nCopies(10_001, seen("too few", true)));
+
+        assertThat(store.lease("rm1", List.of(), List.of(ended)).tasks()).isEmpty();
+        assertThat(missing()).containsExactly(1L, 1L, 0L);
+        assertThat(states()).containsExactly(RepairState.WAITING);
+    }
+
+    @Test
+    @DisplayName("S29: Completed begins anew with damage, not with a finding that is out of date")
+    void completedBeginsAnewWithDamage() throws Exception {
+        store.lease("rm1", List.of(), List.of());
+        var seven = new RepairReport.Figures(1, 7, 7, 0, 0, 0, 0, List.of(), "", RepairReport.Brakes.NONE);
+        store.ask(new MetaRequest.LeaseRepair(new NodeId("rm1"), seven, List.of(), List.of(), 0));
+        find(1, disk(2));
+        assertThat(status().completed()).isEqualTo(7);
+        find(1, disk(1));
+        assertThat(status().completed()).isZero();
+    }
+
+    private AdminResponse.RepairStatus status() throws Exception {
+        return (AdminResponse.RepairStatus) store.ask(new AdminRequest.GetRepairStatus());
+    }
+
+    private List<RepairState> states() throws Exception {
+        return ((AdminResponse.RepairsAre) store.ask(new AdminRequest.ListRepairs(Optional.empty(), "", 100))).repairs().stream()
+                .map(AdminResponse.Repair::state).toList();
+    }
+
+    private RepairReport.Shard seen(String problem, boolean lasting) {
+        return new RepairReport.Shard(pg.id(), blob, 1, List.of(), Optional.of(disk(1)), problem, lasting);
+    }
+
+    private void findInOtherBlobs(int from, int to) throws Exception {
+        store.ask(new MetaRequest.ReportFindings(IntStream.range(from, to)
+                .mapToObj(number -> new Finding(new ShardId(pg.id(), new BlobId(store.session, number), 0), disk(0), Finding.Kind.CORRUPT))
+                .toList()));
+    }
+
     private DiskId disk(int index) { return pg.slots().get(index).current(); }
 
     private void find(int index, DiskId disk) throws Exception {
@@ -98,7 +177,7 @@ class KnownDamageTest {
     }
 
     private List<RepairTask> end(RepairTask check, String problem) throws Exception {
-        var shard = new RepairReport.Shard(pg.id(), blob, 1, List.of(), Optional.of(disk(1)), problem, false);
+        var shard = seen(problem, false);
         return store.lease("rm1", List.of(), List.of(new RepairReport.Ended(check.lease(), shard.good(), problem, List.of(shard)))).tasks();
     }
 
@@ -107,7 +186,7 @@ class KnownDamageTest {
     }
 
     private List<Long> missing() throws Exception {
-        List<Long> missing = ((AdminResponse.RepairStatus) store.ask(new AdminRequest.GetRepairStatus())).missing();
+        List<Long> missing = status().missing();
         assertThat(((AdminResponse.ClusterStatus) store.ask(new AdminRequest.GetClusterStatus())).missing()).isEqualTo(missing);
         return missing;
     }

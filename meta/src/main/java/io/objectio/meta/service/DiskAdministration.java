@@ -15,6 +15,7 @@ import io.objectio.meta.state.Counts;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
@@ -107,8 +108,9 @@ final class DiskAdministration {
         }
         DiskRow disk = found.get();
         ClusterMap without = without(map, disk);
-        Counts before = desk.health(reader, map);
-        Counts after = desk.health(reader, without);
+        List<Finding> findings = desk.openFindings();
+        Counts before = reader.health(map, findings);
+        Counts after = reader.health(without, findings);
         String refusal = after.lost() > before.lost() && !request.acceptDataLoss()
                 ? String.format(Locale.ROOT, "%,d objects would be left with fewer shards than it takes to read them: wait until repair"
                         + " has made the missing ones anew, or bring back disks that are away", after.lost() - before.lost())

@@ -210,7 +210,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                     reader.sparse(metaLog.now().minus(config.removal().window()), skip, Math.clamp(limit, 1, MAX_SPARSE))));
             case MetaRequest.OfGroup asked -> group.answer(asked);
             case MetaRequest.LeaseRepair lease -> read(reader -> desk.lease(reader, lease));
-            case MetaRequest.ReportFindings(var findings) -> read(_ -> new MetaResponse.FindingsTaken(desk.findings(findings)));
+            case MetaRequest.ReportFindings(var findings) ->
+                read(reader -> new MetaResponse.FindingsTaken(desk.findings(cache.map(reader), findings)));
         };
     }
 

@@ -7,13 +7,16 @@ import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Damage that was reported and that no check has settled: people see it as missing shards. A finding whose checks fail rests, and is tried again when its disk is there. One
@@ -21,11 +24,14 @@ import java.util.Set;
  */
 final class OpenFindings {
     static final Duration REST = Duration.ofSeconds(30);
-    /** After each rest: what fails for good must leave time for other repairs. */
+    /** After each rest: what fails for good must leave time for other repairs. Once half of them are settled, the next follow without a rest. */
     static final int MAX_WOKEN = 1_000;
 
-    private final Map<ShardId, Finding> open = new HashMap<>();
+    private final Map<ShardId, Finding> open = new LinkedHashMap<>();
     private final Set<ShardId> resting = new LinkedHashSet<>();
+    /** Of the last waking, and not settled. */
+    private final Set<ShardId> awake = new HashSet<>();
+    private int settledAwake;
     private long restingSince;
     private String lastCause = "";
 
@@ -39,6 +45,7 @@ final class OpenFindings {
     /** It is good, or deleted, or the rows tell of it now. */
     void settle(ShardId shard) {
         open.remove(shard);
+        settledAwake += awake.remove(shard) ? 1 : 0;
         resting.remove(shard);
     }
 
@@ -54,10 +61,12 @@ final class OpenFindings {
 
     /** Those to be checked again, the longest resting first. What lay on a disk that has FAILED is left to the rebuild of that disk. */
     List<ShardId> wake(ClusterMap map, long now) {
-        if (now - restingSince < REST.toNanos()) {
+        if (now - restingSince < REST.toNanos() && settledAwake < MAX_WOKEN / 2) {
             return List.of();
         }
         restingSince = now;
+        awake.clear();
+        settledAwake = 0;
         List<ShardId> woken = new ArrayList<>();
         for (ShardId shard : List.copyOf(resting)) {
             DiskId disk = Objects.requireNonNull(open.get(shard)).disk();
@@ -68,8 +77,19 @@ final class OpenFindings {
                 woken.add(shard);
             }
         }
+        awake.addAll(woken);
         return woken;
     }
+
+    /** Has its blob no shard to spare, by the findings and the disks of its slots? Reads no rows, so it knows of no exceptions. */
+    boolean endangered(ClusterMap map, ShardId shard) {
+        return map.pg(shard.pg()).filter(pg -> IntStream.range(0, pg.slots().size())
+                .filter(index -> open.containsKey(new ShardId(pg.id(), shard.blob(), index))
+                        || !map.there(pg.slots().get(index).home(shard.blob())))
+                .count() >= pg.scheme().m()).isPresent();
+    }
+
+    Stream<Finding> oldest(int limit) { return open.values().stream().limit(limit); }
 
     Optional<String> whyResting() { return resting.isEmpty() ? Optional.empty() : Optional.of(lastCause); }
 
@@ -80,5 +100,6 @@ final class OpenFindings {
     void clear() {
         open.clear();
         resting.clear();
+        awake.clear();
     }
 }

@@ -11,7 +11,9 @@ import io.objectio.common.placement.TargetPlanner;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RepairSettings;
 import io.objectio.meta.state.Counts;
+import io.objectio.meta.state.DamagedBlob;
 import io.objectio.meta.state.MetaReader;
+import io.objectio.meta.state.Volume;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminRequest.RepairScope;
 import io.objectio.protocol.admin.AdminResponse;
@@ -71,16 +73,20 @@ final class RepairAdmin {
 
     AdminResponse.RepairStatus status(MetaReader reader) {
         ClusterMap map = cache.map(reader);
-        Counts counts = desk.health(reader, map);
+        List<DamagedBlob> damaged = reader.damagedBlobs(map, desk.openFindings());
+        Counts counts = reader.countsBy(map).with(damaged);
         RepairSettings settings = reader.repairSettings();
         RepairDesk.View view = desk.view(reader);
         int moving = (int) map.pgs().stream().flatMap(pg -> pg.slots().stream()).filter(Slot::moving).count();
         long waiting = map.pgs().stream().flatMap(pg -> pg.slots().stream())
                 .filter(slot -> !slot.moving() && !map.there(slot.current())).count();
         long queue = RepairDesk.queue(counts);
+        Optional<Long> eta = queue == 0 || settings.paused()
+                ? Optional.empty()
+                : desk.etaSeconds(damaged.stream().map(DamagedBlob::toMend).reduce(reader.toRepair(map), Volume::plus));
         return new AdminResponse.RepairStatus(settings.paused(), settings.bytesPerSecond(), queue, Math.min(queue, view.inFlight()),
                 view.completed(),
-                view.etaSeconds().filter(_ -> queue > 0), reason(reader, map, counts, view, waiting), counts.missing(), counts.lost(),
+                eta, reason(reader, map, counts, view, waiting), counts.missing(), counts.lost(),
                 moving,
                 (int) waiting,
                 misplaced(reader, map, counts),
@@ -154,7 +160,8 @@ final class RepairAdmin {
         }
         return view.findings() > 0
                 ? "looks at shards that were found damaged or absent"
-                        + view.findingsRest().map(cause -> "; the last try failed, tried again later: " + cause).orElse("")
+                        + view.findingsRest().map(cause -> "; the last try failed, tried again later: " + cause)
+                                .or(() -> view.pace().map(pace -> "; " + pace)).orElse("")
                 : "nothing to repair";
     }
 

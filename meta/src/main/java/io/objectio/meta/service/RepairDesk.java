@@ -2,7 +2,6 @@ package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.PgRow;
-import io.objectio.common.id.BlobId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.PgId;
@@ -12,6 +11,7 @@ import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RepairSettings;
 import io.objectio.meta.state.Counts;
 import io.objectio.meta.state.MetaReader;
+import io.objectio.meta.state.Volume;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,8 +48,6 @@ final class RepairDesk {
     private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(200).toNanos();
     private static final int CHECK_BLOBS = 64;
     private static final int MAX_TASKS = 64;
-    /** A finding that cannot be looked at so often in a row rests. */
-    private static final int MAX_CHECK_TRIES = 8;
 
     /** Blobs to look at, for somebody. */
     private sealed interface Checks {
@@ -74,13 +73,13 @@ final class RepairDesk {
     private final RepairRates rates = new RepairRates();
     private final Deque<Checks.Asked> asked = new ArrayDeque<>();
     private final Map<Long, Checks> checks = new HashMap<>();
-    private final Map<BlobId, Integer> checkTries = new HashMap<>();
     private final PassesUnderWay passes = new PassesUnderWay();
     private final Map<RepairOrder.Work, Long> firstSeen = new HashMap<>();
     private List<RepairOrder.Candidate> candidates = List.of();
     private Optional<Epoch> lookedAtEpoch = Optional.empty();
     private long lookedAt = Long.MIN_VALUE;
     private long lookedAtIndex;
+    private long queueOfRows;
     private long term = -1;
     private int lastShape;
     private long lastChecks;
@@ -131,11 +130,16 @@ final class RepairDesk {
         });
     }
 
-    synchronized int findings(List<Finding> found) {
+    synchronized int findings(ClusterMap map, List<Finding> found) {
         reign();
         int news = hints.add(found);
         found.stream().filter(finding -> hints.has(finding.shard())).forEach(open::add);
+        hurry(map, found);
         return news;
+    }
+
+    private void hurry(ClusterMap map, List<Finding> findings) {
+        findings.stream().map(Finding::shard).filter(shard -> open.endangered(map, shard)).map(ShardId::blob).forEach(hints::hurry);
     }
 
     /** Has a worker look at these blobs before anything else. */
@@ -165,9 +169,9 @@ final class RepairDesk {
         return reader.health(map, openFindings());
     }
 
-    /** What the queue looks like to people, at one moment. */
+    /** What the queue looks like to people, at one moment. checked: groups of which findings are being looked at. */
     record View(List<RepairOrder.Candidate> candidates, Map<RepairOrder.Work, NodeId> active, Map<RepairOrder.Work, String> waiting,
-            int findings, Optional<String> findingsRest, int workers, long inFlight, long completed, Optional<Long> etaSeconds,
+            int findings, Optional<String> findingsRest, int workers, long inFlight, long completed, Set<PgId> checked,
             Optional<String> pace,
             RepairRates.Sums speed, List<PassesUnderWay.Seen> passes) {}
 
@@ -175,8 +179,7 @@ final class RepairDesk {
         long now = ticker.nanos();
         reign();
         lookedAt = Long.MIN_VALUE;
-        long queue = queue(reader.countsBy(look(reader, now)));
-        rates.queueIs(queue);
+        look(reader, now);
         Map<RepairOrder.Work, NodeId> active = new HashMap<>();
         for (RepairLeases.Lease lease : leases.active()) {
             if (lease.subject() instanceof RepairLeases.Subject.Group(var work)) {
@@ -186,17 +189,15 @@ final class RepairDesk {
         Map<RepairOrder.Work, String> waiting = new HashMap<>();
         candidates.forEach(candidate -> leases.waiting(new RepairLeases.Subject.Group(candidate.work()), now)
                 .ifPresent(wait -> waiting.put(candidate.work(), wait.cause())));
-        return new View(candidates, active, waiting, open.size(), open.whyResting(), rates.workers(now),
-                Math.min(queue, rates.inFlight(now)),
-                rates.completed(),
-                eta(reader, queue, now), rates.pace(now), rates.speed(now), passes.all(reader.repairSettings()));
+        Set<PgId> checked = checks.values().stream().filter(Checks.Hinted.class::isInstance).flatMap(one -> one.blobs().stream())
+                .map(CheckedBlob::pg).collect(Collectors.toSet());
+        return new View(candidates, active, waiting, open.size(), open.whyResting(), rates.workers(now), rates.inFlight(now),
+                rates.completed(), checked, rates.pace(now), rates.speed(now), passes.all(reader.repairSettings()));
     }
 
     /** Empty while nothing goes on: then there is no end in sight. */
-    private Optional<Long> eta(MetaReader reader, long queue, long now) {
-        return queue == 0 || candidates.isEmpty() || reader.repairSettings().paused()
-                ? Optional.empty()
-                : rates.etaSeconds(reader.toRepair(cache.map(reader)), now);
+    synchronized Optional<Long> etaSeconds(Volume left) {
+        return candidates.isEmpty() && checks.isEmpty() && hints.size() == 0 ? Optional.empty() : rates.etaSeconds(left, ticker.nanos());
     }
 
     /** Objects that lack shards and that k good ones are known of. */
@@ -217,7 +218,6 @@ final class RepairDesk {
             open.clear();
             damaged.clear();
             checks.clear();
-            checkTries.clear();
             passes.clear();
             firstSeen.clear();
             lookedAt = Long.MIN_VALUE;
@@ -242,8 +242,11 @@ final class RepairDesk {
             lookedAtEpoch = Optional.of(map.epoch());
             lookedAt = now;
             lookedAtIndex = applied;
-            rates.queueIs(queue(reader.countsBy(map)));
+            queueOfRows = queue(reader.countsBy(map));
         }
+        // A finding may be out of date: only real damage begins a new count.
+        boolean mending = !rates.idle() || open.oldest(CHECK_BLOBS).anyMatch(finding -> reader.concerns(map, finding));
+        rates.queueIs(queueOfRows + (mending ? open.size() : 0));
         return map;
     }
 
@@ -253,6 +256,7 @@ final class RepairDesk {
         if (shape != lastShape) {
             lastShape = shape;
             leases.tryAll();
+            hurry(map, open.all());
         }
     }
 
@@ -329,16 +333,20 @@ final class RepairDesk {
     }
 
     private void checked(MetaReader reader, Checks what, RepairReport.Ended ended, long now) {
-        ended.shards().stream().filter(RepairReport.Shard::good).forEach(shard -> open.settle(shard.id()));
-        List<ShardId> done = ended.progress() ? what.blobs().stream().flatMap(blob -> blob.shards().stream()).toList() : List.of();
-        DamagedShards.news(reader, ended.shards()).ifPresentOrElse(news -> keep(news, done), () -> settle(done));
+        Set<ShardId> done = new HashSet<>();
+        ended.shards().stream().filter(RepairReport.Shard::good).map(RepairReport.Shard::id).forEach(done::add);
+        if (ended.progress()) {
+            what.blobs().forEach(blob -> done.addAll(blob.shards()));
+        }
+        List<ShardId> unlisted = ended.shards().stream().filter(RepairReport.Shard::lasting).map(RepairReport.Shard::id)
+                .filter(shard -> done.contains(shard) && !reader.isDamaged(shard)).toList();
+        done.stream().filter(shard -> !unlisted.contains(shard)).forEach(open::settle);
+        unlisted.forEach(shard -> open.rest(shard, "too few good shards, and not yet on the list of the unrepairable", now));
+        DamagedShards.news(reader, ended.shards()).ifPresent(news -> keep(news, news.found().isEmpty() ? List.of() : unlisted));
         switch (what) {
             case Checks.Hinted(var blobs) -> {
-                if (!ended.progress()) {
-                    again(blobs, ended.cause());
-                } else {
-                    blobs.forEach(blob -> checkTries.remove(blob.blob()));
-                }
+                blobs.stream().filter(blob -> done.containsAll(blob.shards())).forEach(hints::forgetTries);
+                again(blobs.stream().filter(blob -> !done.containsAll(blob.shards())).toList(), ended.cause());
             }
             case Checks.Asked(var _, var answer) -> answer.complete(ended.shards());
             case Checks.OfPass(var pass, var slice) -> passes.looked(pass, slice, ended, now);
@@ -348,17 +356,13 @@ final class RepairDesk {
     private void again(List<CheckedBlob> blobs, String cause) {
         int resting = 0;
         for (CheckedBlob blob : blobs) {
-            int tries = checkTries.merge(blob.blob(), 1, Integer::sum);
-            if (tries < MAX_CHECK_TRIES) {
-                hints.addAgain(blob.shards());
-            } else {
-                checkTries.remove(blob.blob());
+            if (!hints.retry(blob)) {
                 blob.shards().forEach(shard -> open.rest(shard, cause, ticker.nanos()));
                 resting++;
             }
         }
         if (resting > 0) {
-            log.warn("findings rest and are tried again later blobs={} tries={} cause=\"{}\"", resting, MAX_CHECK_TRIES, cause);
+            log.warn("findings rest and are tried again later blobs={} tries={} cause=\"{}\"", resting, RepairHints.MAX_TRIES, cause);
         }
     }
 
@@ -367,9 +371,10 @@ final class RepairDesk {
     /** The findings that are done count until the rows have taken over. No thread of Raft waits for the lock. */
     private void keep(Command.KeepDamaged news, List<ShardId> done) {
         var _ = metaLog.submit(news).whenCompleteAsync((_, failure) -> {
-            settle(done);
-            if (failure != null) {
-                log.warn("what was found damaged is not kept, the next read or scrub finds it again shards={} reason={}",
+            if (failure == null) {
+                settle(done);
+            } else {
+                log.warn("what was found damaged is not kept, its findings stay open shards={} reason={}",
                         news.found().size(), String.valueOf(failure.getMessage()));
             }
         }, Thread::startVirtualThread);

@@ -60,7 +60,7 @@ final class RepairList {
         List<DamagedBlob> damaged = reader.damagedBlobs(map);
         if (only.filter(RepairState.UNREPAIRABLE::equals).isEmpty()) {
             view.candidates().forEach(candidate -> all.add(repair(reader, map, with(damaged, candidate), view)));
-            all.addAll(checks(reader, map, view.findingsRest()));
+            all.addAll(checks(reader, map, view));
         }
         all.addAll(damaged(damaged, map));
         all.removeIf(one -> only.isPresent() && one.state() != only.get());
@@ -82,13 +82,16 @@ final class RepairList {
         return new AdminResponse.RepairsAre(page, lost.after());
     }
 
-    /** A row for each group with open findings. rest: why some wait for another try. */
-    private List<Repair> checks(MetaReader reader, ClusterMap map, Optional<String> rest) {
+    /** A row for each group with open findings. */
+    private List<Repair> checks(MetaReader reader, ClusterMap map, RepairDesk.View view) {
+        Optional<String> rest = view.findingsRest();
+        RepairState untouched = rest.isPresent() ? RepairState.WAITING : RepairState.QUEUED;
         List<Finding> findings = desk.openFindings().stream().filter(finding -> !reader.isDamaged(finding.shard())).toList();
         Set<BlobId> found = findings.stream().map(finding -> finding.shard().blob()).collect(Collectors.toSet());
         return reader.damagedBlobs(map, findings).stream().filter(blob -> found.contains(blob.blob()) && blob.bad() > blob.gone())
                 .collect(Collectors.groupingBy(DamagedBlob::pg, TreeMap::new, Collectors.toList())).values().stream()
-                .map(blobs -> new Repair(rest.isPresent() ? RepairState.WAITING : RepairState.QUEUED, "check", blobs.getFirst().pg(),
+                .map(blobs -> new Repair(view.checked().contains(blobs.getFirst().pg()) ? RepairState.ACTIVE : untouched, "check",
+                        blobs.getFirst().pg(),
                         blobs.size() == 1 ? Optional.of(blobs.getFirst().blob()) : Optional.empty(),
                         blobs.stream().mapToLong(DamagedBlob::owners).sum(),
                         blobs.stream().mapToInt(DamagedBlob::spares).min().orElseThrow(), Optional.empty(),

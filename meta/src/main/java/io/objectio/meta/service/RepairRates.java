@@ -99,6 +99,8 @@ final class RepairRates {
         idle = queue == 0;
     }
 
+    boolean idle() { return idle; }
+
     long completed() { return sums.objects() - completedBefore; }
 
     long inFlight(long now) { return alive(now).stream().mapToLong(seen -> seen.figures().inFlight()).sum(); }

@@ -46,7 +46,8 @@ final class TopologyAdmin {
         Set<String> gateways = reader.openSessions().stream().filter(session -> session.role() == RpcPeer.Role.GATEWAY)
                 .map(MetaReader.OpenSession::owner).collect(Collectors.toSet());
         var members = metaLog.member().status().members();
-        return new StopAdvisor(map, members, gateways, judged -> desk.health(reader, judged), memberSilentMillis).check(target)
+        var findings = desk.openFindings();
+        return new StopAdvisor(map, members, gateways, judged -> reader.health(judged, findings), memberSilentMillis).check(target)
                 .<Message>map(check -> check)
                 .orElseGet(() -> new MetaResponse.Failed(MetaError.NO_SUCH_OSD, "nothing here is called '" + target + "'. OSDs: "
                         + names(map.osds().stream().map(osd -> osd.id().name())) + "; hosts: "

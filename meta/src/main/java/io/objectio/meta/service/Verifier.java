@@ -131,7 +131,7 @@ final class Verifier {
             }
             good.merge(shard.shard().blob(), what.health() == ShardHealth.OK ? 1 : 0, Integer::sum);
         }
-        desk.findings(tally.findings);
+        desk.findings(page.map(), tally.findings);
         long unrecoverable = page.blobs().stream()
                 .filter(blob -> good.getOrDefault(blob.blob(), 0) < page.map().pg(blob.pg()).map(pg -> pg.scheme().k()).orElse(0)).count();
         BlobRow last = page.blobs().getLast();

@@ -21,7 +21,7 @@ public record Counts(long buckets, long objects, long bytes, List<Long> missing,
     }
 
     /** The same, with the damaged shards of these blobs taken for missing ones. */
-    Counts with(List<DamagedBlob> damaged) {
+    public Counts with(List<DamagedBlob> damaged) {
         CountCatalog.Tally tally = new CountCatalog.Tally(missing.size() - 1);
         Collections.copy(tally.missing, missing);
         for (DamagedBlob blob : damaged) {

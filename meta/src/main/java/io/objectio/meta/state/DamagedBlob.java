@@ -17,9 +17,10 @@ import java.util.stream.Stream;
  * @param bad        how many are not there or damaged
  * @param exceptions has it exception rows?
  * @param owners     objects that have bytes in it
+ * @param length     its bytes, without parity
  */
 public record DamagedBlob(PgId pg, BlobId blob, CodingScheme scheme, List<DamagedShard> shards, int gone, int bad, boolean exceptions,
-        int owners) {
+        int owners, long length) {
     public DamagedBlob { shards = List.copyOf(shards); }
 
     /** How many shards it can spare when it is whole. */
@@ -32,6 +33,11 @@ public record DamagedBlob(PgId pg, BlobId blob, CodingScheme scheme, List<Damage
 
     /** Is a damaged one there, among as many as it takes? */
     public boolean worthReading() { return bad > gone && gone <= m(); }
+
+    /** Its damaged shards, where enough good ones are known. */
+    public Volume toMend() {
+        return lost() ? Volume.NONE : new Volume(bad - gone, (bad - gone) * length / scheme.k());
+    }
 
     /** The good ones too. */
     public Stream<ShardId> allShards() {

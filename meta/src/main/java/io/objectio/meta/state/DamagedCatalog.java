@@ -57,11 +57,17 @@ final class DamagedCatalog {
 
     /** Their blobs and those of the findings, judged by the disks as the map has them. */
     static List<DamagedBlob> blobs(Rows rows, ClusterMap map, List<Finding> findings) {
-        Stream<DamagedShard> found = findings.stream()
-                .map(one -> new DamagedShard(one.shard(), Optional.of(one.disk()), one.kind().name()));
-        return Stream.concat(all(rows, Integer.MAX_VALUE).stream(), found)
+        return Stream.concat(all(rows, Integer.MAX_VALUE).stream(), findings.stream().map(DamagedCatalog::shard))
                 .collect(Collectors.groupingBy(one -> one.shard().blob(), LinkedHashMap::new, Collectors.toList())).values().stream()
                 .flatMap(shards -> blob(rows, map, shards).stream()).toList();
+    }
+
+    static boolean concerns(Rows rows, ClusterMap map, Finding finding) {
+        return !has(rows, finding.shard()) && blob(rows, map, List.of(shard(finding))).filter(DamagedBlob::worthReading).isPresent();
+    }
+
+    private static DamagedShard shard(Finding finding) {
+        return new DamagedShard(finding.shard(), Optional.of(finding.disk()), finding.kind().name());
     }
 
     private static Optional<DamagedBlob> blob(Rows rows, ClusterMap map, List<DamagedShard> listed) {
@@ -77,7 +83,7 @@ final class DamagedCatalog {
                     .filter(one -> one.disk().map(slots.home(pg, one.shard().index())::equals).orElse(true)).toList();
             int bad = shards.stream().mapToInt(one -> 1 << one.shard().index()).reduce(gone, (one, other) -> one | other);
             return new DamagedBlob(pg.id(), blob, pg.scheme(), shards, Integer.bitCount(gone), Integer.bitCount(bad), !exceptions.isEmpty(),
-                    BlobOwners.known(rows, blob, record));
+                    BlobOwners.known(rows, blob, record), record.length());
         }));
     }
 

@@ -107,6 +107,11 @@ public final class MetaReader implements AutoCloseable {
         return DamagedCatalog.blobs(view, map, findings);
     }
 
+    /** Does the finding name a shard that counts as good, on the disk where it lies? */
+    public boolean concerns(ClusterMap map, Finding finding) {
+        return DamagedCatalog.concerns(view, map, finding);
+    }
+
     /** Is the shard one of them? */
     public boolean isDamaged(ShardId shard) { return DamagedCatalog.has(view, shard); }
 

@@ -52,6 +52,15 @@ class OpenFindingsTest {
     }
 
     @Test
+    void noRestIsWaitedForWhileTheWokenAreMended() {
+        List<ShardId> all = IntStream.rangeClosed(0, OpenFindings.MAX_WOKEN).mapToObj(this::resting).toList();
+        List<ShardId> woken = open.wake(map(DiskState.HEALTHY), REST);
+        assertThat(open.wake(map(DiskState.HEALTHY), REST)).isEmpty();
+        woken.forEach(open::settle);
+        assertThat(open.wake(map(DiskState.HEALTHY), REST)).containsExactly(all.getLast());
+    }
+
+    @Test
     void goesWithAFailedDisk() {
         resting(1);
         assertThat(open.wake(map(DiskState.FAILED), REST)).isEmpty();

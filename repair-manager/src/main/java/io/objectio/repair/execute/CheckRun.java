@@ -33,6 +33,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,13 +101,36 @@ final class CheckRun implements TaskRun {
             plans.add(planner.plan(blob, bad, false));
         }
         Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(plans, rows.group().scheme(), task.spares() <= 0);
-        Placing.tell(tools.meta(), map, plans, made, rows.losses());
+        Set<ShardId> placed = Placing.tell(tools.meta(), map, plans, made, rows.losses());
         // Not of those that failed: the checks of two damaged shards would call for each other for ever.
         Placing.reportDamaged(tools.meta(), made.values().stream().filter(one -> one.outcome() instanceof Outcome.Durable).toList());
         for (BlobPlan plan : plans) {
             Optional.ofNullable(asked.get(plan.blob().row().blob())).ifPresent(blob -> tell(plan, blob, seen, made));
+            if (madeWhole(map, planner, plan, made, placed)) {
+                tools.figures().whole(plan.blob().owners());
+            }
         }
         lost(map, plans, seen, made);
+    }
+
+    /** Did it lack a shard, and is it known to lack none now? A shard that only went home was not lacking. */
+    private static boolean madeWhole(ClusterMap map, RepairPlanner planner, BlobPlan plan, Map<ShardId, Rebuilding.Made> made,
+            Set<ShardId> placed) {
+        MetaResponse.BlobRow row = plan.blob().row();
+        Set<Integer> lacking = IntStream.range(0, row.shardCrcs().size()).boxed()
+                .filter(index -> planner.place(plan.blob(), index).filter(map::there).isEmpty())
+                .collect(Collectors.toCollection(HashSet::new));
+        boolean mended = false;
+        for (BlobPlan.Target target : plan.targets()) {
+            ShardId shard = new ShardId(row.pg(), row.blob(), target.place().index());
+            Rebuilding.Made one = made.get(shard);
+            boolean inPlace = target.purpose() == Purpose.MEND;
+            if (one == null || !one.damaged().isEmpty() || !(inPlace ? one.outcome() instanceof Outcome.Durable : placed.contains(shard))) {
+                return false;
+            }
+            mended |= lacking.remove(shard.index()) || inPlace;
+        }
+        return mended && lacking.isEmpty() && plan.stuck().isEmpty();
     }
 
     private Map<ShardId, Seen> look(ClusterMap map, RepairPlanner planner, MetaResponse.RepairBlobs rows, Map<BlobId, CheckedBlob> asked)

@@ -165,6 +165,20 @@ class WorkerTest {
     }
 
     @Test
+    @DisplayName("S29: an object that is mended and still lacks the shard of a FAILED disk is not completed")
+    void aHalfMendedObjectIsNotCompleted() throws Exception {
+        FakeCluster cluster = filled(1, 0, 1);
+        cluster.states.put(2, DiskState.FAILED);
+        cluster.on(disk(1)).remove(new ShardId(PG, blob(1), 0));
+        cluster.doubted.add(new CheckedBlob(PG, blob(1), List.of(0)));
+        try (Worker worker = start(cluster)) {
+            await(() -> !cluster.ended.isEmpty());
+            assertThat(worker.figures().shards()).isEqualTo(1);
+            assertThat(worker.figures().objects()).isZero();
+        }
+    }
+
+    @Test
     void makesTwoLostShardsOfABlobInOneReading() throws Exception {
         FakeCluster cluster = filled(1, 0, 100);
         cluster.lose(3, 7);
@@ -296,8 +310,9 @@ class WorkerTest {
         cluster.on(disk(3)).remove(absent);
         cluster.doubted.addAll(List.of(new CheckedBlob(PG, blob(4), List.of(0, 1)), new CheckedBlob(PG, blob(5), List.of(2))));
 
-        try (Worker _ = start(cluster)) {
+        try (Worker worker = start(cluster)) {
             await(() -> !cluster.ended.isEmpty());
+            assertThat(worker.figures().objects()).as("completed").isEqualTo(2);
         }
         assertThat(cluster.lacking()).isEmpty();
         assertThat(cluster.ended.getFirst().shards()).containsExactly(
