@@ -120,6 +120,17 @@ class KnownDamageTest {
     }
 
     @Test
+    @DisplayName("S30: under a limit a check is a second's worth, and says how urgent it is")
+    void checksAreSmallUnderALimit() throws Exception {
+        store.ask(new AdminRequest.RepairControl(AdminRequest.RepairAction.THROTTLE, 20));
+        find(0, disk(0));
+        find(1, disk(1));
+        findInOtherBlobs(3, 4);
+
+        assertThat(store.lease("rm1", List.of(), List.of()).tasks()).extracting(RepairTask::spares).containsExactly(0, 1);
+    }
+
+    @Test
     void whatWasMendedIsNotReadAgainForTheFailureOfAnotherBlob() throws Exception {
         find(1, disk(1));
         findInOtherBlobs(100, 101);

@@ -2,7 +2,9 @@ package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.Finding;
 import java.time.Duration;
@@ -81,12 +83,11 @@ final class OpenFindings {
         return woken;
     }
 
-    /** Has its blob no shard to spare, by the findings and the disks of its slots? Reads no rows, so it knows of no exceptions. */
-    boolean endangered(ClusterMap map, ShardId shard) {
-        return map.pg(shard.pg()).filter(pg -> IntStream.range(0, pg.slots().size())
-                .filter(index -> open.containsKey(new ShardId(pg.id(), shard.blob(), index))
-                        || !map.there(pg.slots().get(index).home(shard.blob())))
-                .count() >= pg.scheme().m()).isPresent();
+    /** How many more shards the blob can lose, by the findings and the disks of its slots. Reads no rows, so it knows of no exceptions. */
+    int spares(ClusterMap map, PgId group, BlobId blob) {
+        return map.pg(group).map(pg -> pg.scheme().m() - (int) IntStream.range(0, pg.slots().size())
+                .filter(index -> open.containsKey(new ShardId(group, blob, index)) || !map.there(pg.slots().get(index).home(blob))).count())
+                .orElse(Integer.MAX_VALUE);
     }
 
     Stream<Finding> oldest(int limit) { return open.values().stream().limit(limit); }

@@ -46,7 +46,7 @@ final class RepairDesk {
     private static final Logger log = LoggerFactory.getLogger(RepairDesk.class);
     /** The candidates are looked up anew after this: a worker asks several times a second. */
     private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(200).toNanos();
-    private static final int CHECK_BLOBS = 64;
+    private static final int CHECK_BLOBS = FindingChecks.MAX_BLOBS;
     private static final int MAX_TASKS = 64;
 
     /** Blobs to look at, for somebody. */
@@ -69,6 +69,7 @@ final class RepairDesk {
     private final RepairLeases leases = new RepairLeases();
     private final RepairHints hints = new RepairHints();
     private final OpenFindings open = new OpenFindings();
+    private final FindingChecks findings = new FindingChecks(hints, open);
     private final DamagedShards damaged = new DamagedShards();
     private final RepairRates rates = new RepairRates();
     private final Deque<Checks.Asked> asked = new ArrayDeque<>();
@@ -132,14 +133,7 @@ final class RepairDesk {
 
     synchronized int findings(ClusterMap map, List<Finding> found) {
         reign();
-        int news = hints.add(found);
-        found.stream().filter(finding -> hints.has(finding.shard())).forEach(open::add);
-        hurry(map, found);
-        return news;
-    }
-
-    private void hurry(ClusterMap map, List<Finding> findings) {
-        findings.stream().map(Finding::shard).filter(shard -> open.endangered(map, shard)).map(ShardId::blob).forEach(hints::hurry);
+        return findings.report(map, found);
     }
 
     /** Has a worker look at these blobs before anything else. */
@@ -256,7 +250,7 @@ final class RepairDesk {
         if (shape != lastShape) {
             lastShape = shape;
             leases.tryAll();
-            hurry(map, open.all());
+            findings.hurry(map, open.all());
         }
     }
 
@@ -276,7 +270,7 @@ final class RepairDesk {
             }
             // A doubted shard is as good as gone: it comes before whatever can lose more than its blob.
             if (hints.size() > 0 && candidate.spares() >= 1) {
-                tasks.add(checkTask(new Checks.Hinted(hints.take(CHECK_BLOBS)), worker, 1, now));
+                tasks.add(ofFindings(reader, map, worker, now));
             }
             RepairLeases.Subject subject = new RepairLeases.Subject.Group(candidate.work());
             if (tasks.size() < want && leases.free(subject, now)) {
@@ -284,7 +278,7 @@ final class RepairDesk {
             }
         }
         while (tasks.size() < want && hints.size() > 0) {
-            tasks.add(checkTask(new Checks.Hinted(hints.take(CHECK_BLOBS)), worker, 1, now));
+            tasks.add(ofFindings(reader, map, worker, now));
         }
         for (RepairSettings.Pass pass : settings.passes()) {
             if (tasks.size() < want) {
@@ -292,6 +286,11 @@ final class RepairDesk {
             }
         }
         return tasks;
+    }
+
+    private RepairTask ofFindings(MetaReader reader, ClusterMap map, NodeId worker, long now) {
+        FindingChecks.Batch batch = findings.next(reader, map, rates.limit(now));
+        return checkTask(new Checks.Hinted(batch.blobs()), worker, batch.spares(), now);
     }
 
     private static RepairTask task(long lease, RepairOrder.Candidate candidate) {
@@ -346,23 +345,10 @@ final class RepairDesk {
         switch (what) {
             case Checks.Hinted(var blobs) -> {
                 blobs.stream().filter(blob -> done.containsAll(blob.shards())).forEach(hints::forgetTries);
-                again(blobs.stream().filter(blob -> !done.containsAll(blob.shards())).toList(), ended.cause());
+                findings.failed(blobs.stream().filter(blob -> !done.containsAll(blob.shards())).toList(), ended.cause(), now);
             }
             case Checks.Asked(var _, var answer) -> answer.complete(ended.shards());
             case Checks.OfPass(var pass, var slice) -> passes.looked(pass, slice, ended, now);
-        }
-    }
-
-    private void again(List<CheckedBlob> blobs, String cause) {
-        int resting = 0;
-        for (CheckedBlob blob : blobs) {
-            if (!hints.retry(blob)) {
-                blob.shards().forEach(shard -> open.rest(shard, cause, ticker.nanos()));
-                resting++;
-            }
-        }
-        if (resting > 0) {
-            log.warn("findings rest and are tried again later blobs={} tries={} cause=\"{}\"", resting, RepairHints.MAX_TRIES, cause);
         }
     }
 
@@ -385,7 +371,7 @@ final class RepairDesk {
         if (lease.subject() instanceof RepairLeases.Subject.Checks(var number)) {
             Optional.ofNullable(checks.remove(number)).ifPresent(what -> {
                 switch (what) {
-                    case Checks.Hinted(var blobs) -> again(blobs, "worker silent");
+                    case Checks.Hinted(var blobs) -> findings.failed(blobs, "worker silent", ticker.nanos());
                     case Checks.Asked one -> asked.addFirst(one);
                     case Checks.OfPass _ -> log.debug("the pass goes on from its cursor");
                 }

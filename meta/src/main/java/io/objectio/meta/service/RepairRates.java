@@ -99,6 +99,11 @@ final class RepairRates {
         idle = queue == 0;
     }
 
+    /** Bytes a second: the operator's limit, else what the workers have told; 0 for none. */
+    long limit(long now) {
+        return limit > 0 ? limit : limitOfAll(now);
+    }
+
     boolean idle() { return idle; }
 
     long completed() { return sums.objects() - completedBefore; }

@@ -115,6 +115,11 @@ public final class MetaReader implements AutoCloseable {
     /** Is the shard one of them? */
     public boolean isDamaged(ShardId shard) { return DamagedCatalog.has(view, shard); }
 
+    /** Bytes, without parity; 0 if it has no row. */
+    public long blobLength(PgId pg, BlobId blob) {
+        return BlobCatalog.find(view, pg, blob).map(BlobRecord::length).orElse(0L);
+    }
+
     /** Was its session opened before the last recovery, and is it still open? */
     public boolean isOfOlderSession(BlobId blob) {
         return blob.session().generation() < generation() && sessionOpen(blob.session());

@@ -51,9 +51,9 @@ final class ExceptionsRun implements TaskRun {
         boolean more = true;
         while (more && tools.ticker().nanos() - from < TURN_NANOS) {
             MetaResponse.RepairBlobs page = tools.meta().list(task.pg(), after, task.gone(), PAGE_BLOBS);
-            work(page);
-            more = page.more();
-            after = page.last();
+            Optional<BlobId> stopped = work(page, from);
+            more = stopped.isPresent() || page.more();
+            after = stopped.or(page::last);
             after.ifPresent(last -> places.put(name, last));
         }
         if (!more) {
@@ -68,9 +68,10 @@ final class ExceptionsRun implements TaskRun {
                 : Result.waits(cause.isEmpty() ? "no disk is there that these shards could go to" : cause);
     }
 
-    private void work(MetaResponse.RepairBlobs page) throws OutOfReachException, InterruptedException {
+    /** The last blob that was worked on, if the turn has ended before the page. */
+    private Optional<BlobId> work(MetaResponse.RepairBlobs page, long turnBegan) throws OutOfReachException, InterruptedException {
         if (page.blobs().isEmpty()) {
-            return;
+            return Optional.empty();
         }
         ClusterMap map = tools.meta().mapWith(page.group());
         RepairPlanner planner = new RepairPlanner(map, page.group(), task.lease());
@@ -80,6 +81,19 @@ final class ExceptionsRun implements TaskRun {
             BlobPlan plan = planner.plan(blob, Set.of(), false);
             tools.failedTries().rests(plan, tools.ticker().nanos()).ifPresentOrElse(why -> cause = why, () -> plans.add(plan));
         }
+        while (!plans.isEmpty()) {
+            List<BlobPlan> slice = Slice.of(plans.iterator(), page.group().scheme(), tools.gate(), task.spares() <= 0);
+            rebuild(map, page, slice);
+            plans.subList(0, slice.size()).clear();
+            if (!plans.isEmpty() && tools.ticker().nanos() - turnBegan >= TURN_NANOS) {
+                return Optional.of(slice.getLast().blob().row().blob());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void rebuild(ClusterMap map, MetaResponse.RepairBlobs page, List<BlobPlan> plans)
+            throws OutOfReachException, InterruptedException {
         Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(plans, page.group().scheme(), task.spares() <= 0);
         Set<ShardId> taken = Placing.tell(tools.meta(), map, plans, made, page.losses());
         Placing.reportDamaged(tools.meta(), made.values());

@@ -8,16 +8,19 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * In which order waiting calls pass the {@link Gate}. Those that make the most objects whole for their bytes go first: all of it takes as long in any order, and
- * in this one the fewest objects lack a shard meanwhile. Nobody is passed for longer than a few seconds, and nobody whose blobs can lose no more. Under the gate's lock.
+ * In which order waiting calls pass the {@link Gate}. Rescues go first, or they would share a limit in equal parts with all the others. Then those that make the
+ * most objects whole for their bytes: all of it takes as long in any order, and in this one the fewest objects lack a shard meanwhile. Nobody is passed for ever.
+ * Under the gate's lock.
  */
 final class GateQueue {
     /** About a second for each MiB of an object's shard. */
     private static final long YIELD_NANOS_PER_BYTE = 1_000;
     private static final long MAX_YIELD_NANOS = Duration.ofSeconds(3).toNanos();
 
-    /** bytes: to be written to each disk; objects: that it makes whole; endangered: the next loss would be data. */
-    record Call(Map<DiskId, Long> bytes, int objects, boolean endangered) {
+    private static final long RESCUE_AHEAD_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /** bytes: to be written to each disk; objects: that it makes whole; endangered: the next loss would be data; hopeful: enough sources are known. A rescue is both. */
+    record Call(Map<DiskId, Long> bytes, int objects, boolean endangered, boolean hopeful) {
         long allBytes() { return bytes.values().stream().mapToLong(Long::longValue).sum(); }
     }
 
@@ -35,8 +38,8 @@ final class GateQueue {
     private final List<Ticket> waiting = new ArrayList<>();
 
     Ticket join(Call call, long now) {
-        long yields = call.endangered()
-                ? 0
+        long yields = call.endangered() && call.hopeful()
+                ? -RESCUE_AHEAD_NANOS
                 : Math.min(MAX_YIELD_NANOS, call.allBytes() / Math.max(1, call.objects()) * YIELD_NANOS_PER_BYTE);
         Ticket ticket = new Ticket(call, now + yields);
         waiting.add(ticket);

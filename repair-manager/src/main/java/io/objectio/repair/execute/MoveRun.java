@@ -7,7 +7,6 @@ import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.MetaResponse;
-import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.RepairTask;
@@ -17,7 +16,6 @@ import io.objectio.repair.plan.Outcome;
 import io.objectio.repair.plan.RepairPlanner;
 import io.objectio.repair.plan.SlotAdvance;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -37,10 +35,6 @@ final class MoveRun implements TaskRun {
     private static final long TURN_NANOS = Duration.ofSeconds(3).toNanos();
     /** Below what an advance may name and walk, as others commit into the range meanwhile. */
     private static final int SLICE_BLOBS = 400;
-    /** Of shards to write: a slow disk has them in a few seconds. */
-    private static final long SLICE_BYTES = 64L << 20;
-    /** Under a limit a slice is what that allows in this time, as queue and ETA know only of slices that have ended. */
-    private static final Duration LIMITED_SLICE = Duration.ofSeconds(1);
 
     private final RepairTask.Move task;
     private final Tools tools;
@@ -80,21 +74,10 @@ final class MoveRun implements TaskRun {
         }
         ClusterMap map = tools.meta().mapWith(group);
         RepairPlanner planner = new RepairPlanner(map, group, task.lease());
-        List<BlobPlan> plans = new ArrayList<>();
         boolean endangered = task.spares() <= 0;
-        long maxBytes = Math.min(SLICE_BYTES, tools.gate().bytesIn(LIMITED_SLICE, endangered));
-        long bytes = 0;
-        boolean cut = false;
-        for (RepairBlob blob : page.blobs()) {
-            BlobPlan plan = planner.plan(blob, Set.of(), true);
-            long more = Rebuilding.shardLength(plan, group.scheme()) * plan.targets().size();
-            if (!plans.isEmpty() && bytes + more > maxBytes) {
-                cut = true;
-                break;
-            }
-            plans.add(plan);
-            bytes += more;
-        }
+        List<BlobPlan> plans = Slice.of(page.blobs().stream().map(blob -> planner.plan(blob, Set.of(), true)).iterator(), group.scheme(),
+                tools.gate(), endangered);
+        boolean cut = plans.size() < page.blobs().size();
         // What nobody owns comes last within a slice.
         List<BlobPlan> order = plans.stream().sorted(Comparator.comparing(plan -> plan.blob().owners() == 0)).toList();
         Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(order, group.scheme(), endangered);

@@ -45,6 +45,13 @@ public record BlobPlan(RepairBlob blob, List<Place> sources, boolean away, List<
         return targets.getFirst().place();
     }
 
+    /** Are there k sources, not counting those that are only searched for? */
+    public boolean hopeful(CodingScheme scheme) {
+        return sources.stream().map(Place::index).distinct()
+                .filter(index -> blob.row().exceptions().stream().noneMatch(row -> row.index() == index && row.elsewhere().isEmpty()))
+                .count() >= scheme.k();
+    }
+
     /** What the OSD that makes them is asked. */
     public RebuildBlob request(CodingScheme scheme) {
         List<Place> places = new ArrayList<>(targets.size());

@@ -32,7 +32,7 @@ class GateTest {
 
     /** For one object. */
     private static GateQueue.Call to(int target, long bytes, boolean endangered) {
-        return new GateQueue.Call(Map.of(disk(target), bytes), 1, endangered);
+        return new GateQueue.Call(Map.of(disk(target), bytes), 1, endangered, true);
     }
 
     private static FutureTask<Optional<Gate.Pass>> waiting(Gate gate, GateQueue.Call call) {
@@ -154,6 +154,23 @@ class GateTest {
         assertThat((largeFirst ? large : small).get()).isPresent();
         gate.limits(true, 0);
         assertThat((largeFirst ? small : large).get()).as("waited until all was paused").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 5, true", "true, 31, false", "false, 5, false"})
+    @DisplayName("R22: what can lose no more passes those that came before it, unless it has no chance or they have waited long")
+    void rescuesGoFirst(boolean hopeful, long waitedSeconds, boolean rescueFirst) throws Exception {
+        Gate gate = gate(1, 0);
+        gate.enter(disk(1), to(1, 100, false)).orElseThrow().end();
+        FutureTask<Optional<Gate.Pass>> usual = waiting(gate, to(2, 100, false));
+        now.addAndGet(Duration.ofSeconds(waitedSeconds).toNanos());
+        FutureTask<Optional<Gate.Pass>> rescue = waiting(gate, new GateQueue.Call(Map.of(disk(3), 100L), 1, true, hopeful));
+        now.set(Duration.ofSeconds(100).toNanos());
+        gate.limits(false, 0);
+
+        assertThat((rescueFirst ? rescue : usual).get()).isPresent();
+        gate.limits(true, 0);
+        assertThat((rescueFirst ? usual : rescue).get()).as("waited until all was paused").isEmpty();
     }
 
     @Test

@@ -179,6 +179,21 @@ class WorkerTest {
     }
 
     @Test
+    @DisplayName("S30: under a limit missing shards are told as they are made, and the next turn goes on in the middle of the page")
+    void tellsExceptionsSliceBySlice() throws Exception {
+        FakeCluster cluster = filled(1, 0, 24);
+        cluster.throttle = 4 << 10;
+        cluster.on(disk(1)).clear();
+        cluster.blobs.values().forEach(rows -> rows.put(0, Optional.empty()));
+        try (Worker worker = start(cluster)) {
+            await(() -> worker.figures().shards() == 24 && cluster.idle());
+        }
+        assertThat(cluster.ended).hasSizeGreaterThan(1);
+        assertThat(cluster.lacking()).isEmpty();
+        assertThat(cluster.shardsRead).isEqualTo(4 * 24);
+    }
+
+    @Test
     void makesTwoLostShardsOfABlobInOneReading() throws Exception {
         FakeCluster cluster = filled(1, 0, 100);
         cluster.lose(3, 7);
