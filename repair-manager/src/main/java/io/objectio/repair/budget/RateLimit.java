@@ -11,7 +11,14 @@ public final class RateLimit {
 
     public RateLimit(long bytesPerSecond) { this.bytesPerSecond = bytesPerSecond; }
 
-    public void limit(long perSecond) { bytesPerSecond = perSecond; }
+    /** The bytes that are owed are paid at the new rate; without a limit none are owed. */
+    public void limit(long perSecond, long now) {
+        long wait = waitNanos(now);
+        if (wait > 0 && perSecond != bytesPerSecond) {
+            freeAt = perSecond == 0 ? now : now + (long) ((double) wait * bytesPerSecond / perSecond);
+        }
+        bytesPerSecond = perSecond;
+    }
 
     public long limit() { return bytesPerSecond; }
 

@@ -95,7 +95,7 @@ final class Gate {
         try {
             paused = pausedNow;
             long own = config.bytesPerSecond().bytesPerSecond();
-            rate.limit(lower(own, bytesPerSecond));
+            rate.limit(lower(own, bytesPerSecond), ticker.nanos());
             changed.signalAll();
         } finally {
             lock.unlock();

@@ -174,6 +174,19 @@ class GateTest {
     }
 
     @Test
+    @DisplayName("R23: what went under a low limit is paid for at the higher one that follows")
+    void aHigherLimitHoldsAtOnce() throws Exception {
+        Gate gate = gate(0, 0);
+        gate.limits(false, 1_000);
+        gate.enter(disk(1), to(1, 2_000_000, false)).orElseThrow().end();
+        gate.limits(false, 1_000_000);
+        now.set(Duration.ofMillis(1_999).toNanos());
+        assertThat(gate.reason()).contains("limit of bytes");
+        now.set(Duration.ofMillis(2_001).toNanos());
+        assertThat(gate.reason()).doesNotContain("limit of bytes");
+    }
+
+    @Test
     @DisplayName("S30: pauses for clients are told")
     void addsUpItsPauses() throws Exception {
         Gate gate = gate(0, 0);
