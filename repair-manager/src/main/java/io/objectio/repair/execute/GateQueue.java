@@ -19,8 +19,8 @@ final class GateQueue {
 
     private static final long RESCUE_AHEAD_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /** bytes: to be written to each disk; objects: that it makes whole; endangered: the next loss would be data; hopeful: enough sources are known. A rescue is both. */
-    record Call(Map<DiskId, Long> bytes, int objects, boolean endangered, boolean hopeful) {
+    /** bytes: to be written to each disk; objects: that it makes whole; endangered: the next loss would be data; rescue: endangered, and enough sources are known. */
+    record Call(Map<DiskId, Long> bytes, int objects, boolean endangered, boolean rescue) {
         long allBytes() { return bytes.values().stream().mapToLong(Long::longValue).sum(); }
     }
 
@@ -38,7 +38,7 @@ final class GateQueue {
     private final List<Ticket> waiting = new ArrayList<>();
 
     Ticket join(Call call, long now) {
-        long yields = call.endangered() && call.hopeful()
+        long yields = call.rescue()
                 ? -RESCUE_AHEAD_NANOS
                 : Math.min(MAX_YIELD_NANOS, call.allBytes() / Math.max(1, call.objects()) * YIELD_NANOS_PER_BYTE);
         Ticket ticket = new Ticket(call, now + yields);

@@ -114,8 +114,8 @@ final class Rebuilding {
         Map<ShardId, Made> made = new ConcurrentHashMap<>();
         List<CompletableFuture<Void>> calls = new ArrayList<>();
         for (Batch batch : batches(plans, makers, scheme, Math.min(config.batchBytes().bytes(), gate.bytesIn(LIMITED_CALL, endangered)))) {
-            boolean hopeful = batch.plans().stream().anyMatch(plan -> plan.hopeful(scheme));
-            Optional<Gate.Pass> pass = gate.enter(batch.disk(), new GateQueue.Call(batch.bytes(), batch.objects(), endangered, hopeful));
+            boolean rescue = endangered && batch.plans().stream().anyMatch(plan -> plan.hopeful(scheme));
+            Optional<Gate.Pass> pass = gate.enter(batch.disk(), new GateQueue.Call(batch.bytes(), batch.objects(), endangered, rescue));
             if (pass.isEmpty()) {
                 String why = gate.banned(batch.disk()).orElse("the disk failed a moment ago");
                 all(batch, new Outcome.NotNow(why), made);

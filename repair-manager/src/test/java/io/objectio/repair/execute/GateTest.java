@@ -32,7 +32,7 @@ class GateTest {
 
     /** For one object. */
     private static GateQueue.Call to(int target, long bytes, boolean endangered) {
-        return new GateQueue.Call(Map.of(disk(target), bytes), 1, endangered, true);
+        return new GateQueue.Call(Map.of(disk(target), bytes), 1, endangered, endangered);
     }
 
     private static FutureTask<Optional<Gate.Pass>> waiting(Gate gate, GateQueue.Call call) {
