@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ObjectSizesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"4096|4KiB", "0|0B", "4KiB|4KiB", "4KiB..64MiB|4KiB..64MiB", "4KiB:80,1MiB:20|4KiB:80,1MiB:20",
-            "100,1MB..2MB:3|100B:1,1000000B..2000000B:3"})
+            "100,1MB..2MB:3|100B:1,1MB..2MB:3"})
     void readsWhatItWrites(String given, String written) {
         ObjectSizes sizes = ObjectSizes.parse(given);
         assertThat(sizes).hasToString(written);

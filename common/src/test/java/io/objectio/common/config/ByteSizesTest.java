@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ByteSizesTest {
     @ParameterizedTest
-    @CsvSource({"0B,0", "512B,512", "4KiB,4096", "4KB,4000", "64MiB,67108864", "10GB,10000000000", "3TiB,3298534883328",
+    @CsvSource({"0B,0", "512B,512", "4KiB,4096", "4KB,4000", "500kB,500000", "64MiB,67108864", "10GB,10000000000", "3TiB,3298534883328",
             "1PB,1000000000000000"})
     void readsSizes(String text, long bytes) { assertThat(ByteSizes.parse(text)).isEqualTo(bytes); }
 
@@ -28,7 +28,7 @@ class ByteSizesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0,0B", "1023,1023B", "4096,4KiB", "67108864,64MiB", "1000,1000B"})
+    @CsvSource({"0,0B", "1023,1023B", "4096,4KiB", "67108864,64MiB", "1000,1KB", "2000000,2MB", "1024000,1000KiB"})
     void writesExactly(long bytes, String text) {
         assertThat(ByteSizes.text(bytes)).isEqualTo(text);
         assertThat(ByteSizes.parse(text)).isEqualTo(bytes);
