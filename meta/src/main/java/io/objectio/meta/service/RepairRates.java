@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +23,17 @@ final class RepairRates {
     private static final Duration SAMPLE = Duration.ofMillis(500);
     private static final Duration SILENT = Duration.ofSeconds(15);
 
-    /** madeAt: of the last report with more shards than the one before. */
-    private record Seen(RepairReport.Figures figures, long at, OptionalLong madeAt) {}
+    /** The last report with more shards than the one before, and how many more bytes it had. */
+    private record Made(long at, long bytes) {}
+
+    private record Seen(RepairReport.Figures figures, long at, Optional<Made> made) {
+        /** Has it made shards lately? The time in which its limit pays for them does not count. */
+        boolean working(long now) {
+            long limit = figures.brakes().bytesPerSecond();
+            return made.filter(last -> now - last.at() - SILENT.toNanos() < (limit == 0 ? 0 : (long) (1e9 * last.bytes() / limit)))
+                    .isPresent();
+        }
+    }
 
     private record Sample(long at, Sums sums) {}
 
@@ -55,15 +63,16 @@ final class RepairRates {
 
     /** A worker that this leader hears of for the first time counts from here on. */
     void report(NodeId worker, RepairReport.Figures now, long at) {
-        Seen before = workers.put(worker, new Seen(now, at, OptionalLong.empty()));
+        Seen before = workers.put(worker, new Seen(now, at, Optional.empty()));
         if (before != null && before.figures().run() != now.run()) {
             add(now, null);
         } else if (before != null && now.shards() >= before.figures().shards()) {
-            workers.put(worker, new Seen(now, at, now.shards() > before.figures().shards() ? OptionalLong.of(at) : before.madeAt()));
+            Made made = new Made(at, now.bytesWritten() - before.figures().bytesWritten());
+            workers.put(worker, new Seen(now, at, now.shards() > before.figures().shards() ? Optional.of(made) : before.made()));
             add(now, before.figures());
             restedNanos += (now.brakes().restedNanos() - before.figures().brakes().restedNanos()) / Math.max(1, working(at).size());
         } else if (before != null) {
-            workers.put(worker, new Seen(before.figures(), at, before.madeAt()));
+            workers.put(worker, new Seen(before.figures(), at, before.made()));
         }
         forecast.made(new Volume(sums.shards(), sums.bytes()), new RepairReport.Brakes(limitOfAll(at), restedNanos), at);
         if (samples.isEmpty() || at - samples.getLast().at() >= SAMPLE.toNanos()) {
@@ -118,10 +127,7 @@ final class RepairRates {
 
     private List<Seen> alive(long now) { return workers.values().stream().filter(seen -> now - seen.at() < SILENT.toNanos()).toList(); }
 
-    /** Those that have made shards lately. */
-    private List<Seen> working(long now) {
-        return workers.values().stream().filter(seen -> seen.madeAt().stream().anyMatch(at -> now - at < SILENT.toNanos())).toList();
-    }
+    private List<Seen> working(long now) { return alive(now).stream().filter(seen -> seen.working(now)).toList(); }
 
     /** Bytes a second; 0 if one of them has none. */
     private long limitOfAll(long now) {
@@ -129,13 +135,14 @@ final class RepairRates {
         return limits.contains(0L) ? 0 : limits.stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Per second over the last seconds; all zero where there are no two samples. */
+    /** Per second over the last seconds, up to the newest report; all zero where there are no two samples. */
     Sums speed(long now) {
         Optional<Sample> first = samples.stream().filter(sample -> now - sample.at() <= SHORT.toNanos()).findFirst();
-        if (first.isEmpty() || now - first.get().at() <= 0) {
+        long reported = workers.values().stream().mapToLong(Seen::at).max().orElse(now);
+        if (first.isEmpty() || reported - first.get().at() <= 0) {
             return Sums.NONE;
         }
-        double seconds = (now - first.get().at()) / 1e9;
+        double seconds = (reported - first.get().at()) / 1e9;
         Sums from = first.get().sums();
         Map<DiskId, RepairReport.DiskWork> disks = new HashMap<>();
         sums.disks().forEach((disk, work) -> {

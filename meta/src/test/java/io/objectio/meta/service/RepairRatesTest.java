@@ -41,6 +41,7 @@ class RepairRatesTest {
         assertThat(rates.completed()).isEqualTo(1_200);
         assertThat(rates.speed(60 * SECOND).shards()).isEqualTo(20);
         assertThat(rates.speed(60 * SECOND).bytes()).isEqualTo(320);
+        assertThat(rates.speed(61 * SECOND - 1).bytes()).as("just before the next report").isEqualTo(320);
         assertThat(rates.speed(60 * SECOND).disks().get(DISK)).isEqualTo(new RepairReport.DiskWork(DISK, 20, 320));
         assertThat(rates.inFlight(60 * SECOND)).isEqualTo(3);
     }
@@ -105,7 +106,7 @@ class RepairRatesTest {
             rates.report(ONE, small(second < 2 ? 0 : 64, low), second * SECOND);
         }
 
-        assertThat(rates.etaSeconds(new Volume(640, 640 * SMALL), 50 * SECOND)).isPresent();
+        assertThat(rates.etaSeconds(new Volume(640, 640 * SMALL), 50 * SECOND)).hasValue(640L);
     }
 
     @Test
