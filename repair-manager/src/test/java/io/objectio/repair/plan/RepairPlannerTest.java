@@ -97,6 +97,15 @@ class RepairPlannerTest {
     }
 
     @Test
+    @DisplayName("R22: places where a missing shard is only searched for make no rescue")
+    void isHopefulWithFourKnownSources() {
+        assertThat(planner().plan(blob(1, missing(0), missing(1), elsewhere(2, 7)), Set.of(), false).hopeful(CodingScheme.RS_4_2)).isTrue();
+        BlobPlan searching = planner().plan(blob(1, missing(0), missing(1), missing(2)), Set.of(), false);
+        assertThat(Set.copyOf(sources(searching))).hasSizeGreaterThanOrEqualTo(4);
+        assertThat(searching.hopeful(CodingScheme.RS_4_2)).isFalse();
+    }
+
+    @Test
     void movingSlotIsServedBeforeItsCursorAndNotBehindIt() {
         states.put(3, DiskState.FAILED);
         slots.set(2, new Slot(disk(7), Optional.of(disk(3)), Optional.of(id(10))));
