@@ -26,6 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From the moment that damage is reported until it is mended, no figure and no plan takes the shard for a good one. */
 class KnownDamageTest {
@@ -107,6 +109,17 @@ class KnownDamageTest {
 
         assertThat(store.awaitTask("rm1", RepairTask.Check.class).blobs())
                 .startsWith(new RepairTask.CheckedBlob(pg.id(), blob, List.of(0, 1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BUSY", RepairReport.Ended.RECALLED})
+    @DisplayName("R22: what can lose no more is still the first after a try that came to nothing")
+    void theMostDamagedKeepsItsPlace(String cause) throws Exception {
+        findInOtherBlobs(100, 500);
+        find(0, disk(0));
+        find(1, disk(1));
+        var again = (RepairTask.Check) end(store.awaitTask("rm1"), cause).getFirst();
+        assertThat(again.blobs().getFirst().blob()).isEqualTo(blob);
     }
 
     @Test

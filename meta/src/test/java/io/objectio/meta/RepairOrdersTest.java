@@ -1,5 +1,6 @@
 package io.objectio.meta;
 
+import static io.objectio.protocol.meta.RepairReport.Ended.RECALLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.PgRow;
@@ -21,11 +22,14 @@ import io.objectio.protocol.meta.RepairTask.CheckedBlob;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What operators tell repair to do: passes, limits, a pause. */
 class RepairOrdersTest {
@@ -55,6 +59,47 @@ class RepairOrdersTest {
         List<RepairReport.Shard> shards = List.of(shard(first, 0, List.of(), ""), shard(first, 1, List.of(), "its disk is away"));
         store.lease("rm1", List.of(), List.of(new RepairReport.Ended(again.lease(), false, "its disk is away", shards)));
         assertThat(pass()).isEqualTo(new AdminResponse.RepairPass(1, "bucket photos", 1, 0, 1, true));
+    }
+
+    @Test
+    @DisplayName("S31: a pass that is paused takes its slice again, and blames no disk")
+    void aPausedPassSkipsNothing() throws Exception {
+        BucketId bucket = store.createBucket(1, "photos");
+        store.putObject(bucket, "a", 2);
+        store.putObject(bucket, "b", 3);
+        store.ask(new AdminRequest.StartRepair(new RepairScope.OfBucket("photos")));
+        RepairTask.Check first = store.awaitTask("rm1", RepairTask.Check.class);
+        assertThat(first.ofFindings()).isFalse();
+        assertThat(recall(first, shard(first, 0, List.of(1, 2, 3, 4), ""), shard(first, 1, List.of(), RECALLED)))
+                .extracting(task -> ((RepairTask.Check) task).blobs()).containsExactly(first.blobs());
+        assertThat(pass()).isEqualTo(new AdminResponse.RepairPass(1, "bucket photos", 0, 1, 0, false));
+        assertThat(status().reason()).startsWith("a pass reads");
+    }
+
+    @Test
+    void aRecalledGroupIsLeasedAgainAtOnce() throws Exception {
+        store.lose(store.putObject(store.createBucket(1, "photos"), "a", 2), 1);
+        assertThat(recall(store.awaitTask("rm1"))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @DisplayName("S67: object repair goes on under a lower limit, and answers at a pause")
+    void repairOfAnObjectOutlastsALowerLimit(boolean pause) throws Exception {
+        store.putObject(store.createBucket(1, "photos"), "a", 2);
+        var answer = new FutureTask<>(() -> store.ask(new AdminRequest.RepairObject("photos", "a", Optional.empty())));
+        Thread.startVirtualThread(answer);
+        RepairTask.Check first = store.awaitTask("rm1", RepairTask.Check.class);
+        store.ask(new AdminRequest.RepairControl(pause ? RepairAction.PAUSE : RepairAction.THROTTLE, 1));
+        for (RepairTask again : recall(first, shard(first, 0, List.of(), RECALLED))) {
+            var mended = shard((RepairTask.Check) again, 0, List.of(1, 2, 3, 4), "");
+            store.lease("rm1", List.of(), List.of(new RepairReport.Ended(again.lease(), true, "", List.of(mended))));
+        }
+        assertThat(((AdminResponse.ObjectRepaired) answer.get()).shards().getFirst().problem()).isEqualTo(pause ? RECALLED : "");
+    }
+
+    private List<RepairTask> recall(RepairTask task, RepairReport.Shard... shards) throws Exception {
+        return store.lease("rm1", List.of(), List.of(new RepairReport.Ended(task.lease(), false, RECALLED, List.of(shards)))).tasks();
     }
 
     private static RepairReport.Shard shard(RepairTask.Check check, int blob, List<Integer> sources, String problem) {

@@ -42,7 +42,9 @@ public record RepairStatusView(RepairStatus status, boolean live) implements Vie
         for (RepairPass pass : status.passes()) {
             lines.add("Pass " + pass.number() + ":     " + pass.scope() + ", " + Units.count(pass.blobs()) + " blobs read, "
                     + Units.count(pass.repaired()) + " shards repaired"
-                    + (pass.unread() > 0 ? ", " + Units.count(pass.unread()) + " not read because a disk was away" : "")
+                    + (pass.unread() > 0
+                            ? ", " + Units.count(pass.unread()) + " not read or not mended because a disk was away, full or busy"
+                            : "")
                     + (pass.done() ? ", done" : ""));
         }
         if ((live || wide) && !status.disks().isEmpty()) {

@@ -54,10 +54,18 @@ final class FindingChecks {
         return new Batch(blobs, blobs.stream().anyMatch(blob -> open.spares(map, blob.pg(), blob.blob()) == 0) ? 0 : 1);
     }
 
-    void failed(List<CheckedBlob> blobs, String cause, long now) {
+    /** They wait again. What can lose no more keeps its place at the front; what has too few already would hold that for ever. */
+    void again(ClusterMap map, List<ShardId> shards) {
+        hints.addAgain(shards);
+        shards.stream().filter(shard -> open.spares(map, shard.pg(), shard.blob()) == 0).map(ShardId::blob).forEach(hints::hurry);
+    }
+
+    void failed(ClusterMap map, List<CheckedBlob> blobs, String cause, long now) {
         int resting = 0;
         for (CheckedBlob blob : blobs) {
-            if (!hints.retry(blob)) {
+            if (hints.mayRetry(blob)) {
+                again(map, blob.shards());
+            } else {
                 blob.shards().forEach(shard -> open.rest(shard, cause, now));
                 resting++;
             }

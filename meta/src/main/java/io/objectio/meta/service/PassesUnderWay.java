@@ -78,6 +78,12 @@ final class PassesUnderWay {
     /** What a worker says of a slice. */
     void looked(Pass stored, RepairPasses.Slice slice, RepairReport.Ended report, long now) {
         Seen seen = seen(stored);
+        long repaired = report.shards().stream().filter(shard -> shard.good() && !shard.sources().isEmpty()).count();
+        if (report.recalled()) {
+            // The cursor stays, so the slice is taken again.
+            advance(seen, new RepairPasses.Slice(List.of(), seen.pass().cursor(), false), 0, repaired, 0);
+            return;
+        }
         if (!report.progress() && report.shards().isEmpty()) {
             int failures = Optional.ofNullable(progress.get(stored.number())).map(Progress::failures).orElse(0) + 1;
             if (failures < MAX_TRIES) {
@@ -92,7 +98,6 @@ final class PassesUnderWay {
         }
         Set<BlobId> unread = report.shards().stream().filter(shard -> !shard.good() && !shard.lasting()).map(RepairReport.Shard::blob)
                 .collect(Collectors.toSet());
-        long repaired = report.shards().stream().filter(shard -> shard.good() && !shard.sources().isEmpty()).count();
         advance(seen, slice, slice.blobs().size() - unread.size(), repaired, unread.size());
     }
 

@@ -158,6 +158,9 @@ final class RepairAdmin {
         if (damaged > 0) {
             return damaged + " shards cannot be made again; `objectio-cli repair list --state unrepairable` names them";
         }
+        if (view.findings() == 0 && view.passes().stream().anyMatch(pass -> !pass.done())) {
+            return "a pass reads shards and mends what is not good";
+        }
         return view.findings() > 0
                 ? "looks at shards that were found damaged or absent"
                         + view.findingsRest().map(cause -> "; the last try failed, tried again later: " + cause)

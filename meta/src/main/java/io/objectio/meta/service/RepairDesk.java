@@ -49,20 +49,6 @@ final class RepairDesk {
     private static final int CHECK_BLOBS = FindingChecks.MAX_BLOBS;
     private static final int MAX_TASKS = 64;
 
-    /** Blobs to look at, for somebody. */
-    private sealed interface Checks {
-        List<CheckedBlob> blobs();
-
-        record Hinted(List<CheckedBlob> blobs) implements Checks {}
-
-        record Asked(List<CheckedBlob> blobs, CompletableFuture<List<RepairReport.Shard>> answer) implements Checks {}
-
-        record OfPass(RepairSettings.Pass pass, RepairPasses.Slice slice) implements Checks {
-            @Override
-            public List<CheckedBlob> blobs() { return slice.blobs(); }
-        }
-    }
-
     private final MetaLog metaLog;
     private final StateCache cache;
     private final Ticker ticker;
@@ -72,8 +58,8 @@ final class RepairDesk {
     private final FindingChecks findings = new FindingChecks(hints, open);
     private final DamagedShards damaged = new DamagedShards();
     private final RepairRates rates = new RepairRates();
-    private final Deque<Checks.Asked> asked = new ArrayDeque<>();
-    private final Map<Long, Checks> checks = new HashMap<>();
+    private final Deque<RepairChecks.Asked> asked = new ArrayDeque<>();
+    private final Map<Long, RepairChecks> checks = new HashMap<>();
     private final PassesUnderWay passes = new PassesUnderWay();
     private final Map<RepairOrder.Work, Long> firstSeen = new HashMap<>();
     private List<RepairOrder.Candidate> candidates = List.of();
@@ -99,17 +85,17 @@ final class RepairDesk {
         rates.report(request.worker(), request.figures(), now);
         request.ended().forEach(ended -> end(reader, ended, request.worker(), now));
         List<Long> unknown = request.held().stream().filter(lease -> !leases.renew(lease, request.worker(), now)).toList();
-        leases.forgotten(request.worker(), request.held()).forEach(this::takeBack);
+        leases.forgotten(request.worker(), request.held()).forEach(lease -> takeBack(reader, lease));
         leases.expire(now).forEach(lease -> {
             log.warn("repair lease ran out, its worker is silent worker={} subject={}", lease.worker(), lease.subject());
-            takeBack(lease);
+            takeBack(reader, lease);
         });
         RepairSettings settings = reader.repairSettings();
         rates.limitIs(settings.bytesPerSecond());
         keepPasses(settings, now);
         ClusterMap map = look(reader, now);
         hints.addAgain(damaged.toTryAgain(reader, map, now));
-        hints.addAgain(open.wake(map, now));
+        findings.again(map, open.wake(map, now));
         List<RepairTask> tasks = settings.paused()
                 ? List.of()
                 : grant(reader, map, settings, request.worker(), Math.clamp(request.want(), 0, MAX_TASKS), now);
@@ -142,7 +128,7 @@ final class RepairDesk {
         List<CompletableFuture<List<RepairReport.Shard>>> answers = new ArrayList<>();
         for (int from = 0; from < blobs.size(); from += CHECK_BLOBS) {
             CompletableFuture<List<RepairReport.Shard>> answer = new CompletableFuture<>();
-            asked.add(new Checks.Asked(blobs.subList(from, Math.min(blobs.size(), from + CHECK_BLOBS)), answer));
+            asked.add(new RepairChecks.Asked(blobs.subList(from, Math.min(blobs.size(), from + CHECK_BLOBS)), List.of(), answer));
             answers.add(answer);
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
@@ -183,7 +169,7 @@ final class RepairDesk {
         Map<RepairOrder.Work, String> waiting = new HashMap<>();
         candidates.forEach(candidate -> leases.waiting(new RepairLeases.Subject.Group(candidate.work()), now)
                 .ifPresent(wait -> waiting.put(candidate.work(), wait.cause())));
-        Set<PgId> checked = checks.values().stream().filter(Checks.Hinted.class::isInstance).flatMap(one -> one.blobs().stream())
+        Set<PgId> checked = checks.values().stream().filter(RepairChecks.Hinted.class::isInstance).flatMap(one -> one.blobs().stream())
                 .map(CheckedBlob::pg).collect(Collectors.toSet());
         return new View(candidates, active, waiting, open.size(), open.whyResting(), rates.workers(now), rates.inFlight(now),
                 rates.completed(), checked, rates.pace(now), rates.speed(now), passes.all(reader.repairSettings()));
@@ -262,7 +248,7 @@ final class RepairDesk {
     private List<RepairTask> grant(MetaReader reader, ClusterMap map, RepairSettings settings, NodeId worker, int want, long now) {
         List<RepairTask> tasks = new ArrayList<>();
         while (tasks.size() < want && !asked.isEmpty()) {
-            tasks.add(checkTask(asked.remove(), worker, -1, now));
+            tasks.add(checkTask(asked.remove(), worker, RepairTask.Check.ASKED, now));
         }
         for (RepairOrder.Candidate candidate : candidates) {
             if (tasks.size() >= want) {
@@ -282,7 +268,7 @@ final class RepairDesk {
         }
         for (RepairSettings.Pass pass : settings.passes()) {
             if (tasks.size() < want) {
-                ofPass(reader, map, pass, now).ifPresent(slice -> tasks.add(checkTask(slice, worker, Integer.MAX_VALUE, now)));
+                ofPass(reader, map, pass, now).ifPresent(slice -> tasks.add(checkTask(slice, worker, RepairTask.Check.OF_PASS, now)));
             }
         }
         return tasks;
@@ -290,7 +276,7 @@ final class RepairDesk {
 
     private RepairTask ofFindings(MetaReader reader, ClusterMap map, NodeId worker, long now) {
         FindingChecks.Batch batch = findings.next(reader, map, rates.limit(now));
-        return checkTask(new Checks.Hinted(batch.blobs()), worker, batch.spares(), now);
+        return checkTask(new RepairChecks.Hinted(batch.blobs()), worker, batch.spares(), now);
     }
 
     private static RepairTask task(long lease, RepairOrder.Candidate candidate) {
@@ -300,7 +286,7 @@ final class RepairDesk {
         };
     }
 
-    private RepairTask checkTask(Checks what, NodeId worker, int spares, long now) {
+    private RepairTask checkTask(RepairChecks what, NodeId worker, int spares, long now) {
         long number = ++lastChecks;
         checks.put(number, what);
         long lease = leases.grant(new RepairLeases.Subject.Checks(number), worker, now).id();
@@ -308,21 +294,22 @@ final class RepairDesk {
     }
 
     /** The pass's next slice, unless one is under way. */
-    private Optional<Checks> ofPass(MetaReader reader, ClusterMap map, RepairSettings.Pass pass, long now) {
+    private Optional<RepairChecks> ofPass(MetaReader reader, ClusterMap map, RepairSettings.Pass pass, long now) {
         boolean underWay = checks.values().stream()
-                .anyMatch(one -> one instanceof Checks.OfPass(var other, var _) && other.number() == pass.number());
-        return underWay ? Optional.empty() : passes.next(reader, map, pass, now).map(slice -> new Checks.OfPass(pass, slice));
+                .anyMatch(one -> one instanceof RepairChecks.OfPass(var other, var _) && other.number() == pass.number());
+        return underWay ? Optional.empty() : passes.next(reader, map, pass, now).map(slice -> new RepairChecks.OfPass(pass, slice));
     }
 
     private void end(MetaReader reader, RepairReport.Ended ended, NodeId worker, long now) {
-        Optional<RepairLeases.Lease> lease = leases.end(ended.lease(), ended.progress(), ended.cause(), now);
+        boolean failed = !ended.progress() && !ended.recalled();
+        Optional<RepairLeases.Lease> lease = leases.end(ended.lease(), !failed, ended.cause(), now);
         if (lease.isEmpty()) {
             return;
         }
         switch (lease.get().subject()) {
             case RepairLeases.Subject.Group(var work) -> {
                 lookedAt = Long.MIN_VALUE;
-                if (!ended.progress()) {
+                if (failed) {
                     log.info("repair waits work={} worker={} cause=\"{}\"", work, worker, ended.cause());
                 }
             }
@@ -331,7 +318,7 @@ final class RepairDesk {
         }
     }
 
-    private void checked(MetaReader reader, Checks what, RepairReport.Ended ended, long now) {
+    private void checked(MetaReader reader, RepairChecks what, RepairReport.Ended ended, long now) {
         Set<ShardId> done = new HashSet<>();
         ended.shards().stream().filter(RepairReport.Shard::good).map(RepairReport.Shard::id).forEach(done::add);
         if (ended.progress()) {
@@ -343,12 +330,19 @@ final class RepairDesk {
         unlisted.forEach(shard -> open.rest(shard, "too few good shards, and not yet on the list of the unrepairable", now));
         DamagedShards.news(reader, ended.shards()).ifPresent(news -> keep(news, news.found().isEmpty() ? List.of() : unlisted));
         switch (what) {
-            case Checks.Hinted(var blobs) -> {
+            case RepairChecks.Hinted(var blobs) -> {
                 blobs.stream().filter(blob -> done.containsAll(blob.shards())).forEach(hints::forgetTries);
-                findings.failed(blobs.stream().filter(blob -> !done.containsAll(blob.shards())).toList(), ended.cause(), now);
+                List<CheckedBlob> left = blobs.stream().filter(blob -> !done.containsAll(blob.shards())).toList();
+                if (ended.recalled()) {
+                    left.forEach(blob -> findings.again(cache.map(reader), blob.shards()));
+                } else {
+                    findings.failed(cache.map(reader), left, ended.cause(), now);
+                }
             }
-            case Checks.Asked(var _, var answer) -> answer.complete(ended.shards());
-            case Checks.OfPass(var pass, var slice) -> passes.looked(pass, slice, ended, now);
+            case RepairChecks.Asked one when ended.recalled() && !reader.repairSettings().paused() ->
+                asked.addFirst(one.rest(ended.shards()));
+            case RepairChecks.Asked one -> one.complete(ended.shards());
+            case RepairChecks.OfPass(var pass, var slice) -> passes.looked(pass, slice, ended, now);
         }
     }
 
@@ -367,13 +361,13 @@ final class RepairDesk {
     }
 
     /** What was leased and is not being worked on is there for others. */
-    private void takeBack(RepairLeases.Lease lease) {
+    private void takeBack(MetaReader reader, RepairLeases.Lease lease) {
         if (lease.subject() instanceof RepairLeases.Subject.Checks(var number)) {
             Optional.ofNullable(checks.remove(number)).ifPresent(what -> {
                 switch (what) {
-                    case Checks.Hinted(var blobs) -> findings.failed(blobs, "worker silent", ticker.nanos());
-                    case Checks.Asked one -> asked.addFirst(one);
-                    case Checks.OfPass _ -> log.debug("the pass goes on from its cursor");
+                    case RepairChecks.Hinted(var blobs) -> findings.failed(cache.map(reader), blobs, "worker silent", ticker.nanos());
+                    case RepairChecks.Asked one -> asked.addFirst(one);
+                    case RepairChecks.OfPass _ -> log.debug("the pass goes on from its cursor");
                 }
             });
         }

@@ -68,13 +68,12 @@ final class RepairHints {
     /** At the end of the line, whether or not there is room. */
     void addAgain(List<ShardId> shards) { shards.forEach(this::enqueue); }
 
-    /** Its check has failed. False if that was the last try, and it does not wait again. */
-    boolean retry(CheckedBlob blob) {
+    /** Its check has failed. False if that was the last try. */
+    boolean mayRetry(CheckedBlob blob) {
         if (tries.merge(blob.blob(), 1, Integer::sum) >= MAX_TRIES) {
             forgetTries(blob);
             return false;
         }
-        addAgain(blob.shards());
         return true;
     }
 

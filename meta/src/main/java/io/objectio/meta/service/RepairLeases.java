@@ -76,14 +76,14 @@ final class RepairLeases {
         return true;
     }
 
-    /** The lease that ends, if it is known; without progress its subject has to wait, twice as long with each failure in a row. */
+    /** The lease that ends, if it is known; without progress its group has to wait, twice as long with each failure in a row. */
     Optional<Lease> end(long id, boolean progress, String cause, long now) {
         Optional<Lease> lease = Optional.ofNullable(leases.get(id));
         lease.ifPresent(known -> {
             drop(known);
             if (progress) {
                 waiting.remove(known.subject());
-            } else {
+            } else if (known.subject() instanceof Subject.Group) {
                 int failures = Optional.ofNullable(waiting.get(known.subject())).map(Waiting::failures).orElse(0) + 1;
                 long pause = FIRST_WAIT.toNanos() << Math.min(failures - 1, MAX_DOUBLINGS);
                 waiting.put(known.subject(), new Waiting(failures, now + pause, cause));

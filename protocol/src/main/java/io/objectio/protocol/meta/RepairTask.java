@@ -24,7 +24,17 @@ public sealed interface RepairTask {
 
     /** Shards that somebody doubts: read them where they should be, rebuild what is not good. */
     record Check(long lease, int spares, List<CheckedBlob> blobs) implements RepairTask {
+        /** The spares of a check that an operator waits for. */
+        public static final int ASKED = -1;
+        /** The spares of a pass's check. */
+        public static final int OF_PASS = Integer.MAX_VALUE;
+
         public Check { blobs = List.copyOf(blobs); }
+
+        /** Then the leader remembers the doubt until the shards are good. */
+        public boolean ofFindings() {
+            return spares != ASKED && spares != OF_PASS;
+        }
     }
 
     /** indexes: the doubted shards. */

@@ -6,16 +6,20 @@ package io.objectio.repair.budget;
  */
 public final class RateLimit {
     private long bytesPerSecond;
+    /** The limit under which the last bytes went. */
+    private long wentUnder;
     private long freeAt;
     private boolean used;
 
     public RateLimit(long bytesPerSecond) { this.bytesPerSecond = bytesPerSecond; }
 
-    /** The bytes that are owed are paid at the new rate; without a limit none are owed. */
+    /** The bytes that are owed are paid at the new rate, but no slower than they were let through; without a limit none are owed. */
     public void limit(long perSecond, long now) {
         long wait = waitNanos(now);
         if (wait > 0 && perSecond != bytesPerSecond) {
-            freeAt = perSecond == 0 ? now : now + (long) ((double) wait * bytesPerSecond / perSecond);
+            freeAt = perSecond == 0
+                    ? now
+                    : now + (long) ((double) wait * Math.max(wentUnder, bytesPerSecond) / Math.max(wentUnder, perSecond));
         }
         bytesPerSecond = perSecond;
     }
@@ -34,6 +38,7 @@ public final class RateLimit {
         if (bytesPerSecond > 0) {
             long from = used ? Math.max(now, freeAt) : now;
             freeAt = from + (long) (bytes * 1e9 / bytesPerSecond);
+            wentUnder = bytesPerSecond;
             used = true;
         }
     }

@@ -7,6 +7,7 @@ import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.meta.Mutation;
@@ -55,12 +56,14 @@ final class CheckRun implements TaskRun {
 
     private final RepairTask.Check task;
     private final Tools tools;
+    private final Rebuilding rebuilding;
     private final List<RepairReport.Shard> report = new ArrayList<>();
     private String cause = "";
 
     CheckRun(RepairTask.Check task, Tools tools) {
         this.task = task;
         this.tools = tools;
+        this.rebuilding = new Rebuilding(tools);
     }
 
     @Override
@@ -80,7 +83,7 @@ final class CheckRun implements TaskRun {
                     task.blobs().size(),
                     report.size(), rebuilt, bad, cause);
         }
-        return new Result(cause.isEmpty(), cause, report);
+        return rebuilding.recalled() ? Result.recalled(report) : new Result(cause.isEmpty(), cause, report);
     }
 
     private void check(PgId pg, List<CheckedBlob> doubted) throws OutOfReachException, InterruptedException {
@@ -100,7 +103,7 @@ final class CheckRun implements TaskRun {
             });
             plans.add(planner.plan(blob, bad, false));
         }
-        Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(plans, rows.group().scheme(), task.spares() <= 0);
+        Map<ShardId, Rebuilding.Made> made = rebuilding.run(plans, rows.group().scheme(), task.spares() <= 0);
         Set<ShardId> placed = Placing.tell(tools.meta(), map, plans, made, rows.losses());
         // Not of those that failed: the checks of two damaged shards would call for each other for ever.
         Placing.reportDamaged(tools.meta(), made.values().stream().filter(one -> one.outcome() instanceof Outcome.Durable).toList());
@@ -111,6 +114,21 @@ final class CheckRun implements TaskRun {
             }
         }
         lost(map, plans, seen, made);
+        if (!task.ofFindings()) {
+            tools.meta().report(unmended(seen));
+        }
+    }
+
+    /** Damage that a later try may mend, and that nobody would remember. */
+    private List<Finding> unmended(Map<ShardId, Seen> seen) {
+        List<Finding> findings = new ArrayList<>();
+        for (RepairReport.Shard shard : report) {
+            Seen what = seen.get(shard.id());
+            if (what != null && what.state() == State.DAMAGED && !shard.good() && !shard.lasting()) {
+                findings.add(new Finding(shard.id(), what.disk().orElseThrow(), Finding.Kind.CORRUPT));
+            }
+        }
+        return findings;
     }
 
     /** Did it lack a shard, and is it known to lack none now? A shard that only went home was not lacking. */

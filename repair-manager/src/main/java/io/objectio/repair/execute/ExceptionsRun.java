@@ -30,6 +30,7 @@ final class ExceptionsRun implements TaskRun {
 
     private final RepairTask.Exceptions task;
     private final Tools tools;
+    private final Rebuilding rebuilding;
     private final ConcurrentMap<String, BlobId> places;
     private final String name;
     private String cause = "";
@@ -40,6 +41,7 @@ final class ExceptionsRun implements TaskRun {
     ExceptionsRun(RepairTask.Exceptions task, Tools tools, ConcurrentMap<String, BlobId> places) {
         this.task = task;
         this.tools = tools;
+        this.rebuilding = new Rebuilding(tools);
         this.places = places;
         this.name = task.pg() + "/" + task.gone();
     }
@@ -52,6 +54,9 @@ final class ExceptionsRun implements TaskRun {
         while (more && tools.ticker().nanos() - from < TURN_NANOS) {
             MetaResponse.RepairBlobs page = tools.meta().list(task.pg(), after, task.gone(), PAGE_BLOBS);
             Optional<BlobId> stopped = work(page, from);
+            if (rebuilding.recalled()) {
+                break;
+            }
             more = stopped.isPresent() || page.more();
             after = stopped.or(page::last);
             after.ifPresent(last -> places.put(name, last));
@@ -62,6 +67,9 @@ final class ExceptionsRun implements TaskRun {
         if (told + mended > 0 || !cause.isEmpty()) {
             log.info("repair task exceptions pg={} spares={} shards={} millis={} state={} cause=\"{}\"", task.pg(), task.spares(),
                     told + mended, (tools.ticker().nanos() - from) / 1_000_000, more ? "AGAIN" : "FINISHED", cause);
+        }
+        if (rebuilding.recalled()) {
+            return Result.recalled(List.of());
         }
         return told > 0 || more
                 ? Result.done()
@@ -81,7 +89,7 @@ final class ExceptionsRun implements TaskRun {
             BlobPlan plan = planner.plan(blob, Set.of(), false);
             tools.failedTries().rests(plan, tools.ticker().nanos()).ifPresentOrElse(why -> cause = why, () -> plans.add(plan));
         }
-        while (!plans.isEmpty()) {
+        while (!plans.isEmpty() && !rebuilding.recalled()) {
             List<BlobPlan> slice = Slice.of(plans.iterator(), page.group().scheme(), tools.gate(), task.spares() <= 0);
             rebuild(map, page, slice);
             plans.subList(0, slice.size()).clear();
@@ -94,7 +102,7 @@ final class ExceptionsRun implements TaskRun {
 
     private void rebuild(ClusterMap map, MetaResponse.RepairBlobs page, List<BlobPlan> plans)
             throws OutOfReachException, InterruptedException {
-        Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(plans, page.group().scheme(), task.spares() <= 0);
+        Map<ShardId, Rebuilding.Made> made = rebuilding.run(plans, page.group().scheme(), task.spares() <= 0);
         Set<ShardId> taken = Placing.tell(tools.meta(), map, plans, made, page.losses());
         Placing.reportDamaged(tools.meta(), made.values());
         told += taken.size();

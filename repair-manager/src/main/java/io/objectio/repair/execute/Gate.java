@@ -81,6 +81,9 @@ final class Gate {
     private long restedNanos;
     private boolean lastEndangered;
     private boolean paused;
+    private long recalls;
+    /** Since the last recall; Long.MAX_VALUE for none. */
+    private long highestLimit;
 
     Gate(RepairConfig config, Ticker ticker) {
         this.config = config;
@@ -96,7 +99,33 @@ final class Gate {
             paused = pausedNow;
             long own = config.bytesPerSecond().bytesPerSecond();
             rate.limit(lower(own, bytesPerSecond), ticker.nanos());
+            long limit = rate.limit() == 0 ? Long.MAX_VALUE : rate.limit();
+            boolean recall = paused || limit < highestLimit / 2;
+            recalls += recall ? 1 : 0;
+            highestLimit = recall ? limit : Math.max(highestLimit, limit);
             changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Grows with a pause, and when the limit falls below half. Tasks from before get no more calls through: theirs would be bursts, and meta would hear nothing of
+     * them for minutes.
+     */
+    long recalls() {
+        lock.lock();
+        try {
+            return recalls;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean recalled(GateQueue.Call call) {
+        lock.lock();
+        try {
+            return paused || call.recalls() != recalls;
         } finally {
             lock.unlock();
         }
@@ -136,20 +165,18 @@ final class Gate {
     Optional<String> banned(DiskId disk) {
         lock.lock();
         try {
-            return paused
-                    ? Optional.of("paused by an operator")
-                    : Optional.ofNullable(bans.get(disk)).filter(ban -> ban.until() - ticker.nanos() > 0).map(Ban::why);
+            return Optional.ofNullable(bans.get(disk)).filter(ban -> ban.until() - ticker.nanos() > 0).map(Ban::why);
         } finally {
             lock.unlock();
         }
     }
 
-    /** Waits for its turn; disk: whose OSD does the work. Empty if that disk is banned or everything paused by then. */
+    /** Waits for its turn; disk: whose OSD does the work. Empty if that disk is banned or the call recalled by then. */
     Optional<Pass> enter(DiskId disk, GateQueue.Call call) throws InterruptedException {
         lock.lockInterruptibly();
         GateQueue.Ticket ticket = queue.join(call, ticker.nanos());
         try {
-            while (banned(disk).isEmpty()) {
+            while (banned(disk).isEmpty() && !recalled(call)) {
                 long now = ticker.nanos();
                 if (couldGo(call, now) && queue.isNext(ticket, other -> couldGo(other, now))) {
                     return Optional.of(pass(call, now));

@@ -19,8 +19,14 @@ final class GateQueue {
 
     private static final long RESCUE_AHEAD_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /** bytes: to be written to each disk; objects: that it makes whole; endangered: the next loss would be data; rescue: endangered, and enough sources are known. */
-    record Call(Map<DiskId, Long> bytes, int objects, boolean endangered, boolean rescue) {
+    /**
+     * @param bytes      to be written to each disk
+     * @param objects    that it makes whole
+     * @param endangered the next loss would be data
+     * @param rescue     endangered, and enough sources are known
+     * @param recalls    {@link Gate#recalls} when its task began
+     */
+    record Call(Map<DiskId, Long> bytes, int objects, boolean endangered, boolean rescue, long recalls) {
         long allBytes() { return bytes.values().stream().mapToLong(Long::longValue).sum(); }
     }
 

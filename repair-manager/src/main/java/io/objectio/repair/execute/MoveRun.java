@@ -38,16 +38,18 @@ final class MoveRun implements TaskRun {
 
     private final RepairTask.Move task;
     private final Tools tools;
+    private final Rebuilding rebuilding;
     private String cause = "";
     private long rebuilt;
 
     MoveRun(RepairTask.Move task, Tools tools) {
         this.task = task;
         this.tools = tools;
+        this.rebuilding = new Rebuilding(tools);
     }
 
     private enum Turn {
-        AGAIN, FINISHED, STUCK
+        AGAIN, FINISHED, STUCK, RECALLED
     }
 
     @Override
@@ -62,6 +64,9 @@ final class MoveRun implements TaskRun {
         if (rebuilt > 0 || turn == Turn.STUCK) {
             log.info("repair task move pg={} spares={} shards={} millis={} state={} cause=\"{}\"", task.pg(), task.spares(), rebuilt,
                     (tools.ticker().nanos() - from) / 1_000_000, turn, cause);
+        }
+        if (turn == Turn.RECALLED) {
+            return Result.recalled(List.of());
         }
         return progress ? Result.done() : Result.waits(cause);
     }
@@ -80,9 +85,10 @@ final class MoveRun implements TaskRun {
         boolean cut = plans.size() < page.blobs().size();
         // What nobody owns comes last within a slice.
         List<BlobPlan> order = plans.stream().sorted(Comparator.comparing(plan -> plan.blob().owners() == 0)).toList();
-        Map<ShardId, Rebuilding.Made> made = tools.rebuilding().run(order, group.scheme(), endangered);
+        Map<ShardId, Rebuilding.Made> made = rebuilding.run(order, group.scheme(), endangered);
         BlobId last = cut || page.last().isEmpty() ? plans.getLast().blob().row().blob() : page.last().get();
-        return tell(map, page, plans, made, last);
+        Turn turn = tell(map, page, plans, made, last);
+        return rebuilding.recalled() ? Turn.RECALLED : turn;
     }
 
     /** Blobs behind the lowest cursor, with the group's row of the same moment. */

@@ -6,6 +6,7 @@ import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.Finding;
+import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Reason;
@@ -34,7 +35,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Has OSDs make the shards of some plans, in batches for each disk, as fast as the gate lets them through. For one run, which waits on the caller's thread. */
+/** Has OSDs make the shards of some plans, in batches for each disk, as fast as the gate lets them through. For one task, which waits on the caller's thread. */
 final class Rebuilding {
     /** Under a limit a call is what that allows in this time: larger ones are bursts for clients, and make the speed that is shown jump. */
     private static final Duration LIMITED_CALL = Duration.ofMillis(250);
@@ -65,6 +66,8 @@ final class Rebuilding {
     private final Detours detours;
     /** Plans whose maker did not answer, or got no answer from sources that it needed. */
     private final Queue<BlobPlan> cutOff = new ConcurrentLinkedQueue<>();
+    private final long recalls;
+    private boolean recalled;
 
     Rebuilding(Tools tools) {
         this.rpc = tools.rpc();
@@ -73,6 +76,12 @@ final class Rebuilding {
         this.figures = tools.figures();
         this.meta = tools.meta();
         this.detours = tools.detours();
+        this.recalls = gate.recalls();
+    }
+
+    /** Was a call left out for a pause or a lower limit? Then the task is to tell what is done, and end. */
+    boolean recalled() {
+        return recalled;
     }
 
     static long shardLength(BlobPlan plan, CodingScheme scheme) {
@@ -81,6 +90,7 @@ final class Rebuilding {
 
     /** An outcome for each target of each plan. endangered: the next loss would be data, so what only spares disks is left aside. */
     Map<ShardId, Made> run(List<BlobPlan> plans, CodingScheme scheme, boolean endangered) throws OutOfReachException, InterruptedException {
+        cutOff.clear();
         Map<ShardId, Made> made = ask(plans, detours::maker, scheme, endangered);
         for (List<BlobPlan> again : cutOff.stream().collect(Collectors.groupingBy(plan -> plan.firstTarget().address())).values()) {
             made.putAll(byDetour(again, scheme, endangered));
@@ -115,9 +125,11 @@ final class Rebuilding {
         List<CompletableFuture<Void>> calls = new ArrayList<>();
         for (Batch batch : batches(plans, makers, scheme, Math.min(config.batchBytes().bytes(), gate.bytesIn(LIMITED_CALL, endangered)))) {
             boolean rescue = endangered && batch.plans().stream().anyMatch(plan -> plan.hopeful(scheme));
-            Optional<Gate.Pass> pass = gate.enter(batch.disk(), new GateQueue.Call(batch.bytes(), batch.objects(), endangered, rescue));
+            GateQueue.Call call = new GateQueue.Call(batch.bytes(), batch.objects(), endangered, rescue, recalls);
+            Optional<Gate.Pass> pass = gate.enter(batch.disk(), call);
             if (pass.isEmpty()) {
-                String why = gate.banned(batch.disk()).orElse("the disk failed a moment ago");
+                recalled |= gate.recalled(call);
+                String why = recalled ? RepairReport.Ended.RECALLED : gate.banned(batch.disk()).orElse("the disk failed a moment ago");
                 all(batch, new Outcome.NotNow(why), made);
             } else {
                 calls.add(call(batch, scheme, pass.get(), made));

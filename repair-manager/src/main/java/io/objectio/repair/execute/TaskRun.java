@@ -11,6 +11,8 @@ interface TaskRun {
 
         static Result done() { return new Result(true, "", List.of()); }
 
+        static Result recalled(List<RepairReport.Shard> shards) { return new Result(false, RepairReport.Ended.RECALLED, shards); }
+
         static Result waits(String cause) { return new Result(false, cause, List.of()); }
     }
 

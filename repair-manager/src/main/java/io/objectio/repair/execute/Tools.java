@@ -6,6 +6,4 @@ import io.objectio.repair.budget.RepairConfig;
 
 /** What the tasks of a worker share. */
 record Tools(MetaDoor meta, Rpc rpc, RepairConfig config, Gate gate, WorkerFigures figures, FailedTries failedTries, Detours detours,
-        Ticker ticker) {
-    Rebuilding rebuilding() { return new Rebuilding(this); }
-}
+        Ticker ticker) {}

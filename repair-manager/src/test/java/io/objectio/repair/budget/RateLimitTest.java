@@ -30,6 +30,17 @@ class RateLimitTest {
     }
 
     @Test
+    void aLowerLimitDoesNotPunishWhatWentBeforeAndSwingingForgivesNothing() {
+        RateLimit limit = new RateLimit(1000);
+        limit.went(1000, 0);
+        limit.limit(10, 0);
+        assertThat(limit.waitNanos(0)).isEqualTo(SECOND);
+        limit.limit(4000, 0);
+        limit.limit(1000, 0);
+        assertThat(limit.waitNanos(0)).isEqualTo(SECOND);
+    }
+
+    @Test
     void savesNothingUp() {
         RateLimit limit = new RateLimit(1000);
         limit.went(1000, 0);

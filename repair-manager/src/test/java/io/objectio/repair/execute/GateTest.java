@@ -32,7 +32,7 @@ class GateTest {
 
     /** For one object. */
     private static GateQueue.Call to(int target, long bytes, boolean endangered) {
-        return new GateQueue.Call(Map.of(disk(target), bytes), 1, endangered, endangered);
+        return new GateQueue.Call(Map.of(disk(target), bytes), 1, endangered, endangered, 0);
     }
 
     private static FutureTask<Optional<Gate.Pass>> waiting(Gate gate, GateQueue.Call call) {
@@ -164,7 +164,7 @@ class GateTest {
         gate.enter(disk(1), to(1, 100, false)).orElseThrow().end();
         FutureTask<Optional<Gate.Pass>> usual = waiting(gate, to(2, 100, false));
         now.addAndGet(Duration.ofSeconds(waitedSeconds).toNanos());
-        FutureTask<Optional<Gate.Pass>> rescue = waiting(gate, new GateQueue.Call(Map.of(disk(3), 100L), 1, true, hopeful));
+        FutureTask<Optional<Gate.Pass>> rescue = waiting(gate, new GateQueue.Call(Map.of(disk(3), 100L), 1, true, hopeful, 0));
         now.set(Duration.ofSeconds(100).toNanos());
         gate.limits(false, 0);
 
@@ -184,6 +184,20 @@ class GateTest {
         assertThat(gate.reason()).contains("limit of bytes");
         now.set(Duration.ofMillis(2_001).toNanos());
         assertThat(gate.reason()).doesNotContain("limit of bytes");
+    }
+
+    @Test
+    @DisplayName("S30: a limit that falls below half, also in steps, turns away what was cut for the higher one")
+    void aMuchLowerLimitRecalls() throws Exception {
+        Gate gate = gate(0, 0);
+        gate.limits(false, 1_000);
+        gate.limits(false, 500);
+        gate.enter(disk(1), to(1, 5_000, false)).orElseThrow().end();
+        FutureTask<Optional<Gate.Pass>> next = waiting(gate, to(1, 250, false));
+        gate.limits(false, 400);
+        assertThat(next.get()).isEmpty();
+        gate.limits(false, 400);
+        assertThat(gate.recalls()).isEqualTo(1);
     }
 
     @Test
