@@ -163,7 +163,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     /** May it be done twice, however late? Those need no session. */
     private static boolean repeatable(Mutation mutation) {
         return switch (mutation) {
-            case Mutation.GiveUpBlobs _,Mutation.OpenSession _,Mutation.CloseSession _,Mutation.PutAccount _,Mutation.RegisterOsd _,Mutation.DiskChanged _,Mutation.ShardsDeleted _,Mutation.FailDisk _,Mutation.DiskCompared _,Mutation.ShardPlaced _,Mutation.SlotAdvanced _,Mutation.ShardsLost _ ->
+            case Mutation.GiveUpBlobs _,Mutation.OpenSession _,Mutation.CloseSession _,Mutation.PutAccount _,Mutation.RegisterOsd _,Mutation.DiskChanged _,Mutation.ShardsDeleted _,Mutation.FailDisk _,Mutation.DiskCompared _,Mutation.ShardPlaced _,Mutation.ShardReplaced _,Mutation.SlotAdvanced _,Mutation.ShardsLost _ ->
                 true;
             case Mutation.CreateBucket _,Mutation.DeleteBucket _,Mutation.CommitObject _,Mutation.CommitShared _,Mutation.CopyObject _,Mutation.CopyPart _,Mutation.MoveExtent _,Mutation.DeleteObjects _,Mutation.CreateUpload _,Mutation.CommitPart _,Mutation.CompleteUpload _,Mutation.AbortUpload _ ->
                 false;

@@ -121,6 +121,25 @@ class PlantedDamageIT {
     }
 
     @Test
+    @DisplayName("R9, D20: rot on a full disk is mended on another one")
+    void rotOnAFullDisk() throws Exception {
+        Path data = folder.resolve("data");
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
+            client.createBucket(request -> request.bucket("planted"));
+            client.putObject(request -> request.bucket("planted").key("large"), RequestBody.fromBytes(Deterministic.bytes("large", LARGE)));
+            await().atMost(SOON).until(() -> OperatorCli.run(store, "object", "verify", "planted/large").exitCode() == 0);
+            Path full = holders(data).getFirst();
+            flipAByte(largeFiles(full).getFirst());
+            String disk = full.getFileName().toString();
+            String osd = "osd" + (Integer.parseInt(disk.substring("disk".length())) + 1) / 2;
+            assertThat(OperatorCli.run(store, "test", "fail-disk", osd, disk, "--mode", "enospc", "--duration", "1h").exitCode()).isZero();
+
+            assertThat(OperatorCli.run(store, "verify", "--full").exitCode()).isEqualTo(8);
+            await().atMost(SOON.multipliedBy(2)).until(() -> OperatorCli.run(store, "object", "verify", "planted/large").exitCode() == 0);
+        }
+    }
+
+    @Test
     @DisplayName("S30: rot that only the rebuild of two lost disks meets makes its object a lost one, and is mended unasked when they are back")
     void rotBesideTwoLostDisks() throws Exception {
         Path data = folder.resolve("data");

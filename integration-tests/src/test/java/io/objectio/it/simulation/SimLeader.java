@@ -47,6 +47,7 @@ final class SimLeader {
             world.meta.lead(world.any(led));
         } else if (dice < 24) {
             mover.place(pg.id());
+            mover.replace(pg);
         } else if (dice < 26) {
             world.meta.goOnWithTasks(random);
         } else {

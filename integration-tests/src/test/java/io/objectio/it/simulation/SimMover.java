@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * A small repair worker: brings the next blobs of a moving slot to its target, and single shards that have an exception row to a disk, and reports
@@ -91,18 +92,29 @@ final class SimMover {
         List<BlobRow> rows = blobs(id).stream().filter(row -> !row.exceptions().isEmpty()).toList();
         if (!rows.isEmpty()) {
             BlobRow row = world.any(rows);
-            place(id, row, world.any(row.exceptions()).index(), random.nextInt(4) > 0);
+            place(id, row, world.any(row.exceptions()).index(), random.nextInt(4) > 0, placed -> placed);
+        }
+    }
+
+    /** Takes any shard for bad where it is, and makes it on another disk. */
+    void replace(PgRow pg) {
+        List<BlobRow> rows = blobs(pg.id());
+        if (!rows.isEmpty()) {
+            BlobRow row = world.any(rows);
+            int index = random.nextInt(pg.slots().size());
+            DiskId from = SimClaims.places(pg, row, index).stream().findFirst().orElse(Slot.NOWHERE);
+            place(pg.id(), row, index, pg.slots().get(index).moving(), placed -> new Mutation.ShardReplaced(placed, from));
         }
     }
 
     /** All shards that are nowhere, or on a disk that may have lost them. */
     void placeAll(PgId id) {
         for (BlobRow row : blobs(id)) {
-            row.exceptions().forEach(exception -> place(id, row, exception.index(), random.nextInt(2) == 0));
+            row.exceptions().forEach(exception -> place(id, row, exception.index(), random.nextInt(2) == 0, placed -> placed));
         }
     }
 
-    private void place(PgId id, BlobRow row, int index, boolean home) {
+    private void place(PgId id, BlobRow row, int index, boolean home, Function<Mutation.ShardPlaced, Mutation> word) {
         ClusterMap map = meta.map();
         PgRow pg = map.pg(id).orElseThrow();
         DiskId target = home ? pg.slots().get(index).current() : world.any(world.osds).id();
@@ -112,7 +124,7 @@ final class SimMover {
             CompletableFuture<?> _ = write(pg, row, index, target).thenAccept(durable -> {
                 if (durable) {
                     world.brought(new SimOsd.Durable(target, life, new ShardId(id, row.blob(), index)));
-                    submit(new Mutation.ShardPlaced(new ShardId(id, row.blob(), index), target, life, seen));
+                    submit(word.apply(new Mutation.ShardPlaced(new ShardId(id, row.blob(), index), target, life, seen)));
                 }
             });
         }

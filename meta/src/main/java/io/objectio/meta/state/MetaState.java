@@ -203,6 +203,7 @@ public final class MetaState {
             case Mutation.DiskCompared compared -> PlacementCatalog.diskCompared(step, compared);
             case Mutation.SlotAdvanced advanced -> SlotMoves.advanced(step, advanced);
             case Mutation.ShardPlaced placed -> ShardPlacing.placed(step, placed);
+            case Mutation.ShardReplaced replaced -> ShardPlacing.replaced(step, replaced);
             case Mutation.ShardsLost lost -> ShardPlacing.lost(step, lost);
         };
     }
@@ -210,7 +211,7 @@ public final class MetaState {
     /** Does doing it again, however late, do no harm? */
     private static boolean repeatable(Mutation mutation) {
         return switch (mutation) {
-            case Mutation.GiveUpBlobs _,Mutation.OpenSession _,Mutation.CloseSession _,Mutation.PutAccount _,Mutation.RegisterOsd _,Mutation.DiskChanged _,Mutation.ShardsDeleted _,Mutation.FailDisk _,Mutation.DiskCompared _,Mutation.SlotAdvanced _,Mutation.ShardPlaced _,Mutation.ShardsLost _ ->
+            case Mutation.GiveUpBlobs _,Mutation.OpenSession _,Mutation.CloseSession _,Mutation.PutAccount _,Mutation.RegisterOsd _,Mutation.DiskChanged _,Mutation.ShardsDeleted _,Mutation.FailDisk _,Mutation.DiskCompared _,Mutation.SlotAdvanced _,Mutation.ShardPlaced _,Mutation.ShardReplaced _,Mutation.ShardsLost _ ->
                 true;
             case Mutation.CreateBucket _,Mutation.DeleteBucket _,Mutation.CommitObject _,Mutation.CommitShared _,Mutation.CopyObject _,Mutation.CopyPart _,Mutation.MoveExtent _,Mutation.DeleteObjects _,Mutation.CreateUpload _,Mutation.CommitPart _,Mutation.CompleteUpload _,Mutation.AbortUpload _ ->
                 false;

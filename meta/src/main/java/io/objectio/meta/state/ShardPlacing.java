@@ -12,6 +12,7 @@ import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse.Elsewhere;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
 import io.objectio.protocol.meta.Mutation.ShardPlaced;
+import io.objectio.protocol.meta.Mutation.ShardReplaced;
 import io.objectio.protocol.meta.Mutation.ShardsLost;
 import io.objectio.protocol.meta.MutationAnswer;
 import java.util.List;
@@ -39,16 +40,9 @@ final class ShardPlacing {
     static MutationAnswer placed(Step step, ShardPlaced command) throws Refusal {
         Rows rows = step.rows();
         ShardId shard = command.shard();
-        Optional<PgRow> found = PlacementCatalog.pg(rows, shard.pg()).filter(row -> shard.index() < row.slots().size());
-        Optional<BlobRecord> record = BlobCatalog.find(rows, shard.pg(), shard.blob())
-                .filter(blob -> blob.life() != BlobRecord.Life.CONDEMNED);
-        if (found.isEmpty() || record.isEmpty() || !ShardJudge.durable(rows, command.disk(), command.incarnation())
-                || LostCatalog.lostSince(rows, shard, command.disk(), command.incarnation(), command.lossesSeen())) {
+        Optional<PgRow> found = believed(rows, command);
+        if (found.isEmpty()) {
             return new MutationAnswer.Done();
-        }
-        if (CondemnedCatalog.doomed(rows, shard, command.disk())) {
-            throw new Refusal(MetaError.STALE, "an older copy of " + shard + " is to be deleted on disk " + command.disk()
-                    + ", and this one with it: bring it there again afterwards");
         }
         PgRow pg = found.get();
         List<ShardException> exceptions = BlobCatalog.exceptions(rows, shard.pg(), shard.blob());
@@ -75,6 +69,51 @@ final class ShardPlacing {
         taken(step, command);
         BlobCatalog.setException(step.rows(), pg, shard.blob(), shard.index(), row);
         return new MutationAnswer.Done();
+    }
+
+    /** The old copy is condemned unless a slot names its disk: then it is overwritten when the shard goes home, or removed at the end of a move. */
+    static MutationAnswer replaced(Step step, ShardReplaced command) throws Refusal {
+        Rows rows = step.rows();
+        ShardPlaced placed = command.placed();
+        ShardId shard = placed.shard();
+        PgRow pg = believed(rows, placed).filter(_ -> SlotMoves.there(rows, placed.disk()))
+                .orElseThrow(() -> new Refusal(MetaError.STALE, shard + " may not be on disk " + placed.disk() + " any more"));
+        List<ShardException> exceptions = BlobCatalog.exceptions(rows, shard.pg(), shard.blob());
+        Optional<ShardException> known = ShardHomes.of(exceptions, shard.index());
+        Optional<Elsewhere> before = known.flatMap(ShardException::elsewhere);
+        Optional<DiskId> place = known.isPresent()
+                ? before.map(Elsewhere::disk)
+                : Optional.of(pg.slots().get(shard.index()).home(shard.blob()));
+        if (place.equals(Optional.of(placed.disk()))) {
+            return new MutationAnswer.Done();
+        }
+        if (!place.equals(Optional.of(command.from())) || ShardHomes.holdsAnother(pg, exceptions, shard, placed.disk())) {
+            throw new Refusal(MetaError.STALE,
+                    shard + " has left disk " + command.from() + ", or disk " + placed.disk() + " has another shard of its blob");
+        }
+        taken(step, placed);
+        BlobCatalog.setException(step.rows(), pg, shard.blob(), shard.index(),
+                ShardHomes.row(pg, shard.blob(), shard.index(), placed.disk(), placed.incarnation()));
+        before.ifPresent(old -> condemnUnlessNamed(step, pg, BlobCatalog.exceptions(rows, shard.pg(), shard.blob()), shard, old.disk(),
+                old.incarnation()));
+        return new MutationAnswer.Done();
+    }
+
+    /** The shard's group; empty if its blob is gone or the disk may not have it. */
+    private static Optional<PgRow> believed(Rows rows, ShardPlaced command) throws Refusal {
+        ShardId shard = command.shard();
+        Optional<PgRow> found = PlacementCatalog.pg(rows, shard.pg()).filter(row -> shard.index() < row.slots().size());
+        Optional<BlobRecord> record = BlobCatalog.find(rows, shard.pg(), shard.blob())
+                .filter(blob -> blob.life() != BlobRecord.Life.CONDEMNED);
+        if (found.isEmpty() || record.isEmpty() || !ShardJudge.durable(rows, command.disk(), command.incarnation())
+                || LostCatalog.lostSince(rows, shard, command.disk(), command.incarnation(), command.lossesSeen())) {
+            return Optional.empty();
+        }
+        if (CondemnedCatalog.doomed(rows, shard, command.disk())) {
+            throw new Refusal(MetaError.STALE, "an older copy of " + shard + " is to be deleted on disk " + command.disk()
+                    + ", and this one with it: bring it there again afterwards");
+        }
+        return found;
     }
 
     private static void taken(Step step, ShardPlaced command) {

@@ -6,6 +6,7 @@ import static io.objectio.meta.state.StateDriver.blob;
 import static io.objectio.meta.state.StateDriver.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
@@ -21,6 +22,7 @@ import io.objectio.protocol.meta.Mutation.ShardPlaced;
 import io.objectio.protocol.meta.MutationAnswer;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Messages are late and doubled: the word that a shard is there is not believed when it is older than the loss of the shard. */
@@ -165,6 +167,38 @@ class LostShardsTest {
                 0L);
         placed(disk(6), driver.reading(MetaReader::lossesSeen));
         assertThat(exceptions()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("R21: a shard is replaced only from where the state has it, once, and the stand-in that it leaves is cleared")
+    void aReplacementComparesAndSets() {
+        driver.put(bucket, "a", "e", driver.body(blob(blob, 10)));
+        assertThat(replaced(7, 8)).as("it is not there").isFalse();
+        assertThat(replaced(6, 1)).as("two on one disk").isFalse();
+        assertThat(exceptions()).isEmpty();
+        assertThat(replaced(6, 7)).isTrue();
+        assertThat(replaced(6, 7)).as("repeated").isTrue();
+        assertThat(replaced(7, 8)).isTrue();
+        assertThat(replaced(6, 7)).as("late").isFalse();
+        assertThat(exceptions()).containsExactly(new ShardException(5, Optional.of(new Elsewhere(disk(8), LIFE))));
+        assertThat(condemned(6)).isEmpty();
+        assertThat(condemned(7)).containsExactly(shard);
+        assertThat(driver.reading(MetaReader::counts)).isEqualTo(driver.reading(MetaReader::recount));
+    }
+
+    @Test
+    void aReplacementThatWasLostOrIsAwayIsNotTaken() {
+        driver.put(bucket, "a", "e", driver.body(blob(blob, 10)));
+        lost(disk(7));
+        driver.submitWithout(new Mutation.DiskChanged(disk(8), LIFE, DiskState.AWAY, "unplugged"));
+        assertThat(replaced(6, 7)).isFalse();
+        assertThat(replaced(6, 8)).isFalse();
+        assertThat(exceptions()).isEmpty();
+    }
+
+    private boolean replaced(int from, int to) {
+        return driver.submitWithout(
+                new Mutation.ShardReplaced(new ShardPlaced(shard, disk(to), LIFE, 0), disk(from))) instanceof MutationAnswer.Done;
     }
 
     private void putWithoutTheLast() { driver.put(bucket, "a", "e", driver.body(blob(blob, 10, 0, 1, 2, 3, 4))); }

@@ -158,6 +158,12 @@ public sealed interface Mutation {
         }
     }
 
+    /**
+     * A shard was made anew on another disk than the state names, as the copy there is damaged or gone. Compare and set: only while the state has it on
+     * {@code from}, and on the terms of {@link ShardPlaced}. May be repeated. Answer: Done if the state names the new disk afterwards, else Refused STALE.
+     */
+    record ShardReplaced(ShardPlaced placed, DiskId from) implements Mutation {}
+
     /** Answer: SessionOpened. */
     record OpenSession(NodeId owner, RpcPeer.Role role) implements Mutation {}
 

@@ -37,6 +37,7 @@ import io.objectio.protocol.meta.Mutation.PartRef;
 import io.objectio.protocol.meta.Mutation.PutAccount;
 import io.objectio.protocol.meta.Mutation.RegisterOsd;
 import io.objectio.protocol.meta.Mutation.ShardPlaced;
+import io.objectio.protocol.meta.Mutation.ShardReplaced;
 import io.objectio.protocol.meta.Mutation.ShardsDeleted;
 import io.objectio.protocol.meta.Mutation.ShardsLost;
 import io.objectio.protocol.meta.Mutation.SlotAdvanced;
@@ -81,6 +82,7 @@ public final class MutationCodec {
     static final int FAIL_DISK = 81;
     static final int SLOT_ADVANCED = 17;
     static final int SHARDS_LOST = 18;
+    private static final int SHARD_REPLACED = 19;
     static final int DISK_COMPARED = 65;
 
     private MutationCodec() {}
@@ -113,6 +115,7 @@ public final class MutationCodec {
             case AbortUpload _ -> ABORT_UPLOAD;
             case GiveUpBlobs _ -> GIVE_UP_BLOBS;
             case ShardPlaced _ -> SHARD_PLACED;
+            case ShardReplaced _ -> SHARD_REPLACED;
             case OpenSession _ -> OPEN_SESSION;
             case CloseSession _ -> CLOSE_SESSION;
             case PutAccount _ -> PUT_ACCOUNT;
@@ -183,10 +186,10 @@ public final class MutationCodec {
                 out.text(uploadId);
             }
             case GiveUpBlobs(var blobs) -> out.list(blobs, MutationCodec::putBlobRef);
-            case ShardPlaced(var shard, var disk, var incarnation, var lossesSeen) -> {
-                out.shard(shard);
-                putDisk(out, disk, incarnation);
-                out.i64(lossesSeen);
+            case ShardPlaced placed -> putPlaced(out, placed);
+            case ShardReplaced(var placed, var from) -> {
+                putPlaced(out, placed);
+                Fields.putDisk(out, from);
             }
             case OpenSession(var owner, var role) -> {
                 Fields.putNode(out, owner);
@@ -277,13 +280,8 @@ public final class MutationCodec {
                 yield new AbortUpload(bucket, key, in.text());
             }
             case GIVE_UP_BLOBS -> new GiveUpBlobs(in.list(MutationCodec::getBlobRef));
-            case SHARD_PLACED -> {
-                ShardId shard = in.shard();
-                DiskId disk = Fields.getDisk(in);
-                Incarnation incarnation = Fields.getIncarnation(in);
-                long lossesSeen = in.i64();
-                yield Fields.checked(() -> new ShardPlaced(shard, disk, incarnation, lossesSeen));
-            }
+            case SHARD_PLACED -> getPlaced(in);
+            case SHARD_REPLACED -> new ShardReplaced(getPlaced(in), Fields.getDisk(in));
             case OPEN_SESSION -> {
                 NodeId owner = Fields.getNode(in);
                 yield new OpenSession(owner, Fields.getRole(in));
@@ -378,6 +376,20 @@ public final class MutationCodec {
     private static void putPlace(FieldWriter out, BucketId bucket, ObjectKey key) {
         Fields.putBucket(out, bucket);
         Fields.putKey(out, key);
+    }
+
+    private static void putPlaced(FieldWriter out, ShardPlaced placed) {
+        out.shard(placed.shard());
+        putDisk(out, placed.disk(), placed.incarnation());
+        out.i64(placed.lossesSeen());
+    }
+
+    private static ShardPlaced getPlaced(FieldReader in) {
+        ShardId shard = in.shard();
+        DiskId disk = Fields.getDisk(in);
+        Incarnation incarnation = Fields.getIncarnation(in);
+        long lossesSeen = in.i64();
+        return Fields.checked(() -> new ShardPlaced(shard, disk, incarnation, lossesSeen));
     }
 
     private static void putDisk(FieldWriter out, DiskId disk, Incarnation incarnation) {

@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Doubted shards: looks up where the state has them now, has each read there, and rebuilds in place what is not good. A shard that its disk does not
+ * Doubted shards: looks up where the state has them now, has each read there, and rebuilds what is not good, in place if it can. A shard that its disk does not
  * have and that cannot be made again is told to meta as lost; a damaged one is not, as the good part of it may still serve a reader.
  */
 final class CheckRun implements TaskRun {
@@ -101,14 +101,17 @@ final class CheckRun implements TaskRun {
                     bad.add(shard.index());
                 }
             });
-            plans.add(planner.plan(blob, bad, false));
+            CheckedBlob wanted = asked.get(blob.row().blob());
+            plans.add(task.ofFindings() || wanted == null
+                    ? planner.plan(blob, bad, false)
+                    : planner.planAhead(blob, bad, Set.copyOf(wanted.indexes())));
         }
         Map<ShardId, Rebuilding.Made> made = rebuilding.run(plans, rows.group().scheme(), task.spares() <= 0);
-        Set<ShardId> placed = Placing.tell(tools.meta(), map, plans, made, rows.losses());
+        Set<ShardId> placed = Placing.tell(tools.meta(), map, plans, made, rows);
         // Not of those that failed: the checks of two damaged shards would call for each other for ever.
         Placing.reportDamaged(tools.meta(), made.values().stream().filter(one -> one.outcome() instanceof Outcome.Durable).toList());
         for (BlobPlan plan : plans) {
-            Optional.ofNullable(asked.get(plan.blob().row().blob())).ifPresent(blob -> tell(plan, blob, seen, made));
+            Optional.ofNullable(asked.get(plan.blob().row().blob())).ifPresent(blob -> tell(plan, blob, seen, made, placed));
             if (madeWhole(map, planner, plan, made, placed)) {
                 tools.figures().whole(plan.blob().owners());
             }
@@ -143,10 +146,11 @@ final class CheckRun implements TaskRun {
             ShardId shard = new ShardId(row.pg(), row.blob(), target.place().index());
             Rebuilding.Made one = made.get(shard);
             boolean inPlace = target.purpose() == Purpose.MEND;
-            if (one == null || !one.damaged().isEmpty() || !(inPlace ? one.outcome() instanceof Outcome.Durable : placed.contains(shard))) {
+            if (one == null || !one.damaged().stream().map(Finding::shard).allMatch(placed::contains)
+                    || !(inPlace ? one.outcome() instanceof Outcome.Durable : placed.contains(shard))) {
                 return false;
             }
-            mended |= lacking.remove(shard.index()) || inPlace;
+            mended |= lacking.remove(shard.index()) || target.purpose() != Purpose.PLACE;
         }
         return mended && lacking.isEmpty() && plan.stuck().isEmpty();
     }
@@ -217,7 +221,7 @@ final class CheckRun implements TaskRun {
         };
     }
 
-    private void tell(BlobPlan plan, CheckedBlob asked, Map<ShardId, Seen> seen, Map<ShardId, Rebuilding.Made> made) {
+    private void tell(BlobPlan plan, CheckedBlob asked, Map<ShardId, Seen> seen, Map<ShardId, Rebuilding.Made> made, Set<ShardId> placed) {
         int rebuilt = 0;
         for (int index : asked.indexes()) {
             ShardId shard = new ShardId(asked.pg(), asked.blob(), index);
@@ -225,7 +229,7 @@ final class CheckRun implements TaskRun {
             Seen what = seen.getOrDefault(shard, new Seen(State.UNKNOWN, Optional.empty(), "there is no such shard"));
             if (target.isPresent()) {
                 Rebuilding.Made one = made.get(new ShardId(asked.pg(), asked.blob(), index));
-                Outcome outcome = Placing.outcome(plan, index, made);
+                Outcome outcome = judged(Placing.outcome(plan, index, made), target.get().purpose(), what.state(), placed.contains(shard));
                 String problem = switch (outcome) {
                     case Outcome.Durable() -> "";
                     case Outcome.Unrepairable(var why, var passing) -> {
@@ -239,8 +243,12 @@ final class CheckRun implements TaskRun {
                     }
                 };
                 rebuilt += problem.isEmpty() ? 1 : 0;
-                report.add(new RepairReport.Shard(asked.pg(), asked.blob(), index, one == null ? List.of() : one.sources().get(),
-                        Optional.of(target.get().place().disk()), problem,
+                report.add(new RepairReport.Shard(asked.pg(), asked.blob(), index,
+                        one == null || !problem.isEmpty() ? List.of() : one.sources().get(),
+                        target.get().purpose() == Purpose.REPLACE && !problem.isEmpty()
+                                ? what.disk()
+                                : Optional.of(target.get().place().disk()),
+                        problem,
                         outcome instanceof Outcome.Unrepairable(var _, var passing) && (!passing || what.state() == State.DAMAGED)));
             } else {
                 Optional<String> stuck = plan.stuck().stream().filter(one -> one.index() == index).map(BlobPlan.Stuck::why).findFirst();
@@ -254,6 +262,16 @@ final class CheckRun implements TaskRun {
         if (rebuilt > 0) {
             log.info("repaired blob pg={} blob={} shards={}", asked.pg(), asked.blob(), rebuilt);
         }
+    }
+
+    /** A copy that no row names has mended nothing; and what nobody could look at may be good when its disk is back. */
+    private static Outcome judged(Outcome outcome, Purpose purpose, State state, boolean taken) {
+        if (outcome instanceof Outcome.Durable && purpose != Purpose.MEND && state != State.GOOD && !taken) {
+            return new Outcome.NotNow("it was made anew, but meta did not take its new place: that disk or the shard's rows have changed");
+        }
+        return outcome instanceof Outcome.Unrepairable(var why, var _) && purpose == Purpose.REPLACE && state == State.UNKNOWN
+                ? new Outcome.Unrepairable(why, true)
+                : outcome;
     }
 
     /** What its own disk does not have and nobody can make: meta has to know, so that it is counted. */

@@ -103,7 +103,7 @@ final class ExceptionsRun implements TaskRun {
     private void rebuild(ClusterMap map, MetaResponse.RepairBlobs page, List<BlobPlan> plans)
             throws OutOfReachException, InterruptedException {
         Map<ShardId, Rebuilding.Made> made = rebuilding.run(plans, page.group().scheme(), task.spares() <= 0);
-        Set<ShardId> taken = Placing.tell(tools.meta(), map, plans, made, page.losses());
+        Set<ShardId> taken = Placing.tell(tools.meta(), map, plans, made, page);
         Placing.reportDamaged(tools.meta(), made.values());
         told += taken.size();
         for (BlobPlan plan : plans) {

@@ -115,7 +115,7 @@ final class MoveRun implements TaskRun {
             BlobId last)
             throws OutOfReachException, InterruptedException {
         PgRow group = page.group();
-        Placing.tell(tools.meta(), map, plans, made, page.losses());
+        Placing.tell(tools.meta(), map, plans, made, page);
         Placing.reportDamaged(tools.meta(), made.values());
         boolean advanced = false;
         Set<BlobId> told = new HashSet<>();

@@ -4,11 +4,13 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.Finding;
+import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.repair.plan.BlobPlan;
 import io.objectio.repair.plan.BlobPlan.Purpose;
 import io.objectio.repair.plan.Outcome;
+import io.objectio.repair.plan.RepairPlanner;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -31,26 +33,34 @@ final class Placing {
         return one == null ? new Outcome.NotNow("it was not asked for") : one.outcome();
     }
 
-    /** The shards that meta has taken: those that close an exception. All are under way at once. lossesSeen: of the look-up that the plans were made of. */
+    /** The shards whose new place meta has taken. All are under way at once. rows: the look-up that the plans were made of. */
     static Set<ShardId> tell(MetaDoor meta, ClusterMap map, List<BlobPlan> plans, Map<ShardId, Rebuilding.Made> made,
-            long lossesSeen)
+            MetaResponse.RepairBlobs rows)
             throws OutOfReachException, InterruptedException {
-        List<Mutation.ShardPlaced> placed = new ArrayList<>();
+        List<ShardId> placed = new ArrayList<>();
+        List<Mutation> mutations = new ArrayList<>();
         for (BlobPlan plan : plans) {
             for (BlobPlan.Target target : plan.targets()) {
-                if (target.purpose() == Purpose.PLACE && outcome(plan, target.place().index(), made) instanceof Outcome.Durable) {
-                    placed(map, plan, target, lossesSeen).ifPresent(placed::add);
+                int index = target.place().index();
+                boolean replaces = target.purpose() == Purpose.REPLACE;
+                if ((replaces || target.purpose() == Purpose.PLACE) && outcome(plan, index, made) instanceof Outcome.Durable) {
+                    placed(map, plan, target, rows.losses()).ifPresent(one -> {
+                        placed.add(one.shard());
+                        mutations.add(replaces
+                                ? new Mutation.ShardReplaced(one, RepairPlanner.place(rows.group(), plan.blob(), index).orElseThrow())
+                                : one);
+                    });
                 }
             }
         }
-        List<MutationAnswer> answers = meta.submitAll(List.copyOf(placed));
+        List<MutationAnswer> answers = meta.submitAll(mutations);
         Set<ShardId> taken = new HashSet<>();
         List<MutationAnswer> refused = new ArrayList<>();
         for (int i = 0; i < placed.size(); i++) {
             if (answers.get(i) instanceof MutationAnswer.Refused) {
                 refused.add(answers.get(i));
             } else {
-                taken.add(placed.get(i).shard());
+                taken.add(placed.get(i));
             }
         }
         if (!refused.isEmpty()) {

@@ -37,7 +37,8 @@ import java.util.stream.Stream;
  * its slot moves, the cursor is before the blob      the slot's new disk (told by the cursor)
  * MISSING, or elsewhere and not readable there       the slot's disk; if that takes nothing now, a stand-in
  * elsewhere and readable                             the slot's disk, if that takes it: it goes home
- * doubted (read and found bad)                       where it is
+ * doubted (read and found bad)                       where it is; if that takes nothing now, as if it were MISSING
+ * asked for, its disk is gone and its slot moves     the slot's new disk, ahead of the cursor
  * </pre>
  *
  * <p>A target never has another shard of the blob, now or by its slots. Sources are asked from the blob's own starting point on, so that many
@@ -69,14 +70,20 @@ public final class RepairPlanner {
     /** doubted: shards that were read where they should be and are not good there. advance: are moving slots to be served too? */
     public BlobPlan plan(RepairBlob blob, Set<Integer> doubted, boolean advance) {
         if (!doubted.isEmpty() || !blob.row().exceptions().isEmpty()) {
-            return planAnew(blob, doubted, advance);
+            return planAnew(blob, doubted, advance, Set.of());
         }
         long settled = 0;
         for (Slot slot : group.slots()) {
             settled = settled << 1 | (slot.settled(blob.row().blob()) ? 1 : 0);
         }
-        BlobPlan like = usual.computeIfAbsent(new Likeness(firstSource(blob), settled, advance), _ -> planAnew(blob, doubted, advance));
+        BlobPlan like = usual.computeIfAbsent(new Likeness(firstSource(blob), settled, advance),
+                _ -> planAnew(blob, doubted, advance, Set.of()));
         return new BlobPlan(blob, like.sources(), like.away(), like.targets(), like.stuck());
+    }
+
+    /** For an operator: those of the asked shards that are gone with their disk do not wait for its rebuild to come to them. */
+    public BlobPlan planAhead(RepairBlob blob, Set<Integer> doubted, Set<Integer> asked) {
+        return planAnew(blob, doubted, false, asked);
     }
 
     private int firstSource(RepairBlob blob) {
@@ -84,7 +91,7 @@ public final class RepairPlanner {
         return Math.floorMod(blob.row().blob().counter() / (small ? SAME_SOURCES : 1), group.slots().size());
     }
 
-    private BlobPlan planAnew(RepairBlob blob, Set<Integer> doubted, boolean advance) {
+    private BlobPlan planAnew(RepairBlob blob, Set<Integer> doubted, boolean advance, Set<Integer> ahead) {
         List<Target> targets = new ArrayList<>();
         List<Stuck> stuck = new ArrayList<>();
         Set<DiskId> taken = holders(blob);
@@ -96,9 +103,10 @@ public final class RepairPlanner {
                 planException(blob, shard, slot, exception.get().elsewhere(), taken, targets, stuck);
             } else if (doubted.contains(shard)) {
                 planMending(blob, shard, slot, exception.flatMap(ShardException::elsewhere), taken, targets, stuck);
-            } else if (advance && slot.moving() && !slot.settled(blob.row().blob())) {
+            } else if (slot.moving() && !slot.settled(blob.row().blob())
+                    && (advance || (ahead.contains(shard) && !map.there(slot.home(blob.row().blob()))))) {
                 if (map.writable(slot.current())) {
-                    targets.add(new Target(place(shard, slot.current()), Purpose.ADVANCE));
+                    targets.add(new Target(place(shard, slot.current()), advance ? Purpose.ADVANCE : Purpose.REPLACE));
                 } else {
                     stuck.add(new Stuck(shard, "disk " + path(slot.current()) + ", where it moves, takes nothing now"));
                 }
@@ -111,6 +119,11 @@ public final class RepairPlanner {
 
     /** Where the state has the shard; empty: MISSING. */
     public Optional<DiskId> place(RepairBlob blob, int index) {
+        return place(group, blob, index);
+    }
+
+    /** The same by any row of the group. */
+    public static Optional<DiskId> place(PgRow group, RepairBlob blob, int index) {
         Optional<ShardException> exception = exception(blob, index);
         return exception.isPresent()
                 ? exception.get().elsewhere().map(Elsewhere::disk)
@@ -122,17 +135,19 @@ public final class RepairPlanner {
             List<Stuck> stuck) {
         boolean readable = elsewhere.map(Elsewhere::disk).filter(this::good).isPresent();
         DiskId home = slot.current();
+        // It has a place, and the caller has left that out as bad.
+        Purpose purpose = elsewhere.isEmpty() && place(blob, index).isPresent() ? Purpose.REPLACE : Purpose.PLACE;
         boolean held = elsewhere.map(Elsewhere::disk).filter(home::equals).isPresent();
         if (held && readable) {
             return;
         }
         if (map.writable(home) && !holdsOther(blob, index, home)) {
-            targets.add(new Target(place(index, home), Purpose.PLACE));
+            targets.add(new Target(place(index, home), purpose));
         } else if (!readable) {
             Optional<DiskId> standIn = standIn(blob, index, taken, targets);
             standIn.ifPresent(disk -> {
                 taken.add(disk);
-                targets.add(new Target(place(index, disk), Purpose.PLACE));
+                targets.add(new Target(place(index, disk), purpose));
             });
             if (standIn.isEmpty()) {
                 stuck.add(new Stuck(index, "disk " + path(home) + " takes nothing now, and no other disk is free of this blob"));
@@ -174,6 +189,9 @@ public final class RepairPlanner {
             missingAtHome(blob, sources);
             missingElsewhere(blob, sources);
         }
+        // A damaged shard gives its good parts. Where it is mended in place, it does so as the target.
+        doubted.stream().sorted().forEach(index -> place(blob, index).filter(disk -> map.readable(disk) && !map.writable(disk))
+                .ifPresent(disk -> sources.add(place(index, disk))));
         return sources;
     }
 

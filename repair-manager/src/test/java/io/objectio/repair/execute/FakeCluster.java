@@ -19,6 +19,7 @@ import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
+import io.objectio.common.time.Ticker;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -40,6 +41,7 @@ import io.objectio.protocol.osd.RebuildResult.TargetResult;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcException;
+import io.objectio.repair.budget.RepairConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,11 +88,25 @@ final class FakeCluster implements Rpc {
     int rebuilds;
     int shardsRead;
     long throttle;
+    boolean replacesNothing;
     Predicate<Message> down = _ -> false;
 
     FakeCluster(long seed, double lossRate) {
         this.random = new Random(seed);
         this.lossRate = lossRate;
+    }
+
+    /** Of a worker that is not started: the test runs its tasks. */
+    Tools tools() {
+        Ticker ticker = Ticker.system();
+        return new Tools(new MetaDoor(this, List.of(META), ticker), this, RepairConfig.DEFAULT, new Gate(RepairConfig.DEFAULT, ticker),
+                new WorkerFigures(), new FailedTries(), new Detours(ticker), ticker);
+    }
+
+    /** All that the disk has is damaged. */
+    void rot(int number) {
+        damaged.put(disk(number), new HashSet<>(on(disk(number))));
+        on(disk(number)).clear();
     }
 
     static DiskId disk(int number) { return new DiskId(7, number); }
@@ -269,6 +285,13 @@ final class FakeCluster implements Rpc {
                         rows.put(shard.index(), Optional.of(disk));
                     }
                 }
+            }
+            case Mutation.ShardReplaced(Mutation.ShardPlaced(var shard, var disk, var _, var _), var from) -> {
+                mustHave(disk, shard);
+                if (replacesNothing || !place(shard.blob(), shard.index()).equals(Optional.of(from))) {
+                    return new MutationAnswer.Refused(MetaError.STALE, "not on " + from);
+                }
+                blobs.getOrDefault(shard.blob(), new TreeMap<>()).put(shard.index(), Optional.of(disk));
             }
             case Mutation.ShardsLost(var disk, var _, var shards) -> shards.forEach(shard -> {
                 if (place(shard.blob(), shard.index()).filter(disk::equals).isPresent()) {

@@ -6,13 +6,11 @@ import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.BlobId;
-import io.objectio.common.time.Ticker;
 import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.meta.RepairTask.CheckedBlob;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.repair.budget.RepairConfig;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,10 +30,8 @@ class RecallTest {
     private static final int FIRST_CALL = RepairConfig.DEFAULT.batchBlobs();
 
     private final FakeCluster cluster = new FakeCluster(1, 0);
-    private final Ticker ticker = Ticker.system();
-    private final Gate gate = new Gate(RepairConfig.DEFAULT, ticker);
-    private final Tools tools = new Tools(new MetaDoor(cluster, List.of(FakeCluster.META), ticker), cluster, RepairConfig.DEFAULT, gate,
-            new WorkerFigures(), new FailedTries(), new Detours(ticker), ticker);
+    private final Tools tools = cluster.tools();
+    private final Gate gate = tools.gate();
 
     @BeforeEach
     void fill() {
@@ -95,8 +91,7 @@ class RecallTest {
     }
 
     private TaskRun.Result checkRottenDisk(int spares) throws Exception {
-        cluster.damaged.put(disk(1), new HashSet<>(cluster.on(disk(1))));
-        cluster.on(disk(1)).clear();
+        cluster.rot(1);
         List<CheckedBlob> all = cluster.blobs.keySet().stream().map(blob -> new CheckedBlob(PG, blob, List.of(0))).toList();
         return new CheckRun(new RepairTask.Check(1, spares, all), tools).run();
     }

@@ -106,6 +106,15 @@ class RepairPlannerTest {
     }
 
     @Test
+    @DisplayName("D20: a damaged shard on a full disk is the last source of its replacement")
+    void damageOnAFullDiskGivesItsGoodParts() {
+        states.put(1, DiskState.FULL);
+        BlobPlan plan = planner().plan(blob(1), Set.of(0), false);
+        assertThat(plan.firstTarget().disk()).isIn(disk(7), disk(8));
+        assertThat(sources(plan)).containsExactly(1, 2, 3, 4, 5, 0);
+    }
+
+    @Test
     void movingSlotIsServedBeforeItsCursorAndNotBehindIt() {
         states.put(3, DiskState.FAILED);
         slots.set(2, new Slot(disk(7), Optional.of(disk(3)), Optional.of(id(10))));

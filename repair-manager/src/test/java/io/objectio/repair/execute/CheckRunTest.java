@@ -1,0 +1,80 @@
+package io.objectio.repair.execute;
+
+import static io.objectio.repair.execute.FakeCluster.PG;
+import static io.objectio.repair.execute.FakeCluster.blob;
+import static io.objectio.repair.execute.FakeCluster.disk;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.cluster.DiskState;
+import io.objectio.protocol.meta.RepairReport;
+import io.objectio.protocol.meta.RepairTask;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Shards that cannot be mended where they are. */
+@Timeout(20)
+class CheckRunTest {
+    private final FakeCluster cluster = new FakeCluster(1, 0);
+    private final Tools tools = cluster.tools();
+
+    @BeforeEach
+    void fill() { cluster.put(1); }
+
+    private RepairReport.Shard checkTheFirstShard(int spares) throws Exception {
+        var task = new RepairTask.Check(1, spares, List.of(new RepairTask.CheckedBlob(PG, blob(1), List.of(0))));
+        RepairReport.Shard shard = new CheckRun(task, tools).run().shards().getFirst();
+        assertThat(cluster.problems).isEmpty();
+        assertThat(shard.good()).as("told as good").isEqualTo(cluster.lacking().isEmpty());
+        return shard;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FULL", "DRAINING", "FAILED"})
+    @DisplayName("R9, D20: a damaged shard on a disk that takes nothing is made on another, and the rows say so")
+    void damageLeavesADiskThatTakesNothing(DiskState state) throws Exception {
+        cluster.rot(1);
+        cluster.states.put(1, state);
+        assertThat(checkTheFirstShard(1).good()).isTrue();
+        assertThat(tools.figures().objects()).isEqualTo(1);
+    }
+
+    @Test
+    void aCopyThatMetaDoesNotTakeHasMendedNothing() throws Exception {
+        cluster.rot(1);
+        cluster.states.put(1, DiskState.FULL);
+        cluster.replacesNothing = true;
+        assertThat(checkTheFirstShard(1).problem()).contains("did not take");
+        assertThat(tools.figures().objects()).isZero();
+    }
+
+    @Test
+    void whatIsPastRepairIsListedWhereItLies() throws Exception {
+        List.of(1, 2, 3).forEach(cluster::rot);
+        cluster.states.put(1, DiskState.FULL);
+        RepairReport.Shard shard = checkTheFirstShard(1);
+        assertThat(shard.lasting()).isTrue();
+        assertThat(shard.disk()).hasValue(disk(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {RepairTask.Check.ASKED, RepairTask.Check.OF_PASS})
+    @DisplayName("S31, S67: what an operator asks for does not wait for the rebuild of its disk")
+    void goesAheadOfAMove(int spares) throws Exception {
+        cluster.lose(1, 7);
+        assertThat(checkTheFirstShard(spares).sources()).hasSize(4);
+        assertThat(cluster.place(blob(1), 0)).hasValue(disk(7));
+    }
+
+    @Test
+    void aShardThatIsOnlyAwayIsNotCalledPastRepair() throws Exception {
+        cluster.lose(1, 7);
+        List.of(2, 3).forEach(cluster::rot);
+        assertThat(checkTheFirstShard(RepairTask.Check.ASKED).lasting()).isFalse();
+    }
+}
