@@ -5,6 +5,7 @@ import io.objectio.common.time.SystemScheduler;
 import io.objectio.meta.MetaNode;
 import io.objectio.meta.raft.FolderCopy;
 import io.objectio.meta.raft.LogPosition;
+import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.SuperblockStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ final class MetadataCopies implements AutoCloseable {
     }
 
     /** Where a disk has a copy, or a member itself. */
-    static Path folder(Path disk) { return disk.resolve("metadata"); }
+    static Path folder(Path disk) { return disk.resolve(DiskLayout.METADATA); }
 
     /** The latest on these disks. */
     static Optional<FolderCopy.Found> latest(Collection<Path> disks) {

@@ -64,6 +64,22 @@ class DisksComeAndGoIT {
     }
 
     @Test
+    @DisplayName("S15: a FAILED disk that also holds metadata is wiped by force, and its metadata stays")
+    void wipesADiskThatHoldsMetadata() throws Exception {
+        Path data = folder.resolve("data");
+        Path disk = data.resolve("disk1");
+        try (StandaloneProcess store = StandaloneProcess.start(data)) {
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.isDirectory(disk.resolve("metadata")));
+            Path witness = Files.createFile(disk.resolve("metadata/witness"));
+            ok(OperatorCli.run(store, "osd", "disk-fail", "osd1", "disk1", "--yes"));
+            ok(OperatorCli.run(store, "osd", "disk-init", "osd1", disk.toString(), "--force", "--yes"));
+            ok(OperatorCli.run(store, "osd", "disk-add", "osd1", disk.toString()));
+            assertThat(row(store, "osd1", disk)).contains("HEALTHY");
+            assertThat(witness).exists();
+        }
+    }
+
+    @Test
     @DisplayName("D5, D6, S16: a ninth disk joins and a whole OSD is drained and removed with traffic running: no request fails, every key is there, and both outlive a restart with the first eight --disks")
     void aNinthDiskJoinsAndAnOsdLeaves() throws Exception {
         Path data = folder.resolve("data");

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -21,7 +22,7 @@ public final class DiskAdmission {
     /** All that a disk of ours has in its directory; the superblocks come first. Only earlier builds wrote compare.note. */
     private static final List<String> FILES = List.of(SuperblockStore.FILE_A, SuperblockStore.FILE_B, SuperblockStore.FILE_NEW,
             DiskProbe.FILE, "scrub.note", "scrub.note.new", "close.note", "close.note.new", "compare.note", "compare.note.new");
-    private static final List<String> DIRECTORIES = List.of("index", "large", "log", "quarantine", "lost+found");
+    private static final List<String> DIRECTORIES = List.of("index", "large", "log", "quarantine", "lost+found", DiskLayout.METADATA);
 
     private final DiskIo io;
     private final DiskFormatter formatter;
@@ -42,7 +43,7 @@ public final class DiskAdmission {
             if (wipe && !io.identify(root).isEmpty()) {
                 refuseStrangers(root, cluster, osd);
             } else {
-                formatter.refuseWhatHoldsAnything(root);
+                formatter.refuseWhatHoldsAnything(root, Set.of());
             }
         } catch (DiskRefused e) {
             throw e.reason() == Reason.ALREADY_FORMATTED ? described(root, cluster, osd, e) : e;
@@ -51,7 +52,7 @@ public final class DiskAdmission {
         }
     }
 
-    /** Makes a disk that waits for {@link #add}. With wipe, what was there is deleted, its superblocks first. */
+    /** Makes a disk that waits for {@link #add}. With wipe, what the OSD had there is deleted, its superblocks first. */
     public DiskId make(Path root, ClusterId cluster, OsdId osd, Incarnation incarnation, boolean wipe) throws DiskRefused {
         check(root, cluster, osd, wipe);
         try {
@@ -61,7 +62,7 @@ public final class DiskAdmission {
         } catch (DiskIoException e) {
             throw DiskRefused.of(root, e);
         }
-        return formatter.format(root, cluster, osd, incarnation, Superblock.NOT_ADDED);
+        return formatter.format(root, cluster, osd, incarnation, Superblock.NOT_ADDED, wipe ? Set.of(DiskLayout.METADATA) : Set.of());
     }
 
     /** Who the disk at the path is that may be added; it is checked to be of this cluster and OSD and in nobody's use. */

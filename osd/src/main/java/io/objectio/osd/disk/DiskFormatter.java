@@ -11,6 +11,7 @@ import io.objectio.osd.disk.DiskRefused.Reason;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /** Makes a disk out of an empty directory. Never called by a start; an operator or the first start of standalone asks for it. */
 public final class DiskFormatter {
@@ -31,13 +32,13 @@ public final class DiskFormatter {
      * @throws DiskRefused ALREADY_FORMATTED, NOT_EMPTY, DENIED, IO_ERROR
      */
     public DiskId format(Path root, ClusterId cluster, OsdId osd, Incarnation incarnation) throws DiskRefused {
-        return format(root, cluster, osd, incarnation, Superblock.IN_USE);
+        return format(root, cluster, osd, incarnation, Superblock.IN_USE, Set.of());
     }
 
-    /** The same, with a state to begin in. */
-    DiskId format(Path root, ClusterId cluster, OsdId osd, Incarnation incarnation, int state) throws DiskRefused {
+    /** The same, with a state to begin in. kept: what the directory may hold all the same. */
+    DiskId format(Path root, ClusterId cluster, OsdId osd, Incarnation incarnation, int state, Set<String> kept) throws DiskRefused {
         try {
-            refuseWhatHoldsAnything(root);
+            refuseWhatHoldsAnything(root, kept);
             DiskLayout layout = new DiskLayout(root);
             io.createDirectories(root);
             for (Path directory : List.of(layout.log(), layout.large(), layout.index(), layout.quarantine())) {
@@ -60,11 +61,11 @@ public final class DiskFormatter {
         }
     }
 
-    void refuseWhatHoldsAnything(Path root) throws DiskIoException, DiskRefused {
+    void refuseWhatHoldsAnything(Path root, Set<String> kept) throws DiskIoException, DiskRefused {
         if (io.identify(root).isEmpty()) {
             return;
         }
-        List<String> names = io.list(root).stream().filter(name -> !name.equals("lost+found")).toList();
+        List<String> names = io.list(root).stream().filter(name -> !name.equals("lost+found") && !kept.contains(name)).toList();
         if (names.contains(SuperblockStore.FILE_A) || names.contains(SuperblockStore.FILE_B)) {
             throw new DiskRefused(Reason.ALREADY_FORMATTED, root + " is a disk already; it is opened, not formatted");
         }

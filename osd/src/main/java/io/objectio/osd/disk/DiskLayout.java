@@ -23,6 +23,8 @@ import java.util.regex.Pattern;
 public record DiskLayout(Path root) {
     /** How the directories of indexes in quarantine/ begin. */
     public static final String INDEX_ASIDE = "index-";
+    /** Where standalone keeps a metadata member, or a copy of it. No OSD touches it, also not to wipe the disk. */
+    public static final String METADATA = "metadata";
 
     private static final HexFormat HEX = HexFormat.of();
     private static final Pattern SEGMENT = Pattern.compile("([0-9a-f]{16})\\.seg");
