@@ -6,17 +6,22 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -138,9 +143,33 @@ final class LogStateMachine<R> extends BaseStateMachine {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         if (term > 0) {
+            Optional.ofNullable(getServer().getNow(null)).filter(_ -> !closing)
+                    .ifPresent(server -> checkMembers(server, index, configuration));
             handOver(new LogEntry.Configuration(new LogPosition(term, index), configuration.toByteArray()))
                     .ifPresent(CompletableFuture::join);
         }
+    }
+
+    /**
+     * Ratis 3.3.0 takes the configurations of a batch, and drops them again if that batch overwrites the end of its log. The member would count majorities among
+     * those of before. At a start they are read from the log.
+     */
+    private void checkMembers(RaftServer server, long index, RaftConfigurationProto committed) {
+        try {
+            RaftConfiguration known = server.getDivision(getGroupId()).getRaftConf();
+            if (known.getLogEntryIndex() < index && !(same(known.getCurrentPeers(), committed.getPeersList())
+                    && same(known.getPreviousPeers(), committed.getOldPeersList()))) {
+                faults.fault("Raft has missed a change of the members; nothing is lost, start this node again",
+                        new IllegalStateException("the change is at index " + index + ", it goes by " + known));
+            }
+        } catch (IOException e) {
+            faults.fault("the members of the group cannot be read", e);
+        }
+    }
+
+    private static boolean same(Collection<RaftPeer> known, List<RaftPeerProto> logged) {
+        return known.stream().map(peer -> peer.getId().toByteString()).collect(Collectors.toSet())
+                .equals(logged.stream().map(RaftPeerProto::getId).collect(Collectors.toSet()));
     }
 
     /** Queues the entry if it is the next one. */

@@ -54,11 +54,13 @@ class LogStateMachineTest {
         assertThat(faults).isEmpty();
     }
 
-    /** Ratis wants them, and asks for the server's name alone. */
+    /** Ratis wants them, and only the server's name and the index of its members are asked for. */
     private static <T> T unused(Class<T> type) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[]{type}, (_, method, _) -> {
-            assertThat(method.getName()).isEqualTo("getId");
-            return RaftPeerId.valueOf("meta2");
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[]{type}, (_, method, _) -> switch (method.getName()) {
+            case "getId" -> RaftPeerId.valueOf("meta2");
+            case "getDivision", "getRaftConf" -> unused(method.getReturnType());
+            case "getLogEntryIndex" -> 1L;
+            default -> throw new AssertionError(method);
         }));
     }
 }

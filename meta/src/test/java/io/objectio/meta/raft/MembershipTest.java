@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -159,6 +161,44 @@ class MembershipTest {
         members.add(again);
         Members.await("it is told", () -> again.raft().isRemoved());
         assertThat(leader().raft().peers()).hasSize(2).noneMatch(peer -> peer.startsWith("meta3"));
+    }
+
+    @Test
+    @DisplayName("A member whose log is overwritten by a change of the members does not go on with those of before")
+    void neverGoesOnWithOutdatedMembers() throws Exception {
+        List<RaftMemberConfig> configs = Members.group(directory.resolve("three"), 3);
+        members.removeFirst().close();
+        for (RaftMemberConfig config : configs) {
+            members.add(Members.start(config));
+        }
+        Members.Member old = leader();
+        RaftMemberConfig ofOld = configs.get(members.indexOf(old));
+        old.putNow("committed");
+        members.remove(old);
+        members.removeFirst().close();
+        // The last of these stays in its log alone.
+        FutureTask<Void> writing = new FutureTask<>(() -> {
+            while (true) {
+                old.put("until nobody follows").get(2, TimeUnit.SECONDS);
+            }
+        });
+        Thread.startVirtualThread(writing);
+        members.removeFirst().close();
+        assertThatThrownBy(writing::get).isInstanceOf(ExecutionException.class);
+        old.close();
+        for (RaftMemberConfig config : configs.stream().filter(one -> !one.equals(ofOld)).toList()) {
+            members.add(Members.start(config));
+        }
+        leader().putNow("under another leader");
+        join(Members.peer("meta4"), directory);
+        leader().putNow("with four");
+
+        try (Members.Member back = Members.start(ofOld)) {
+            Members.await("it has all", () -> back.state().commands().contains("with four"));
+            assertThat(back.faults().isEmpty()).as("goes on, with %s", back.raft().peers()).isEqualTo(back.raft().peers().size() == 4);
+        }
+        members.add(Members.start(ofOld));
+        assertThat(members.getLast().raft().peers()).hasSize(4);
     }
 
     @Test
