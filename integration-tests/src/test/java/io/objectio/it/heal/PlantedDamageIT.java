@@ -88,6 +88,13 @@ class PlantedDamageIT {
         }
     }
 
+    /** Returns when the sixth shard has landed too. */
+    private static void putWhole(StandaloneProcess store, S3Client client) {
+        client.createBucket(request -> request.bucket("planted"));
+        client.putObject(request -> request.bucket("planted").key("large"), RequestBody.fromBytes(Deterministic.bytes("large", LARGE)));
+        await().atMost(SOON).until(() -> OperatorCli.run(store, "object", "verify", "planted/large").exitCode() == 0);
+    }
+
     /** D20: no shard of the three is good as a whole, but each 64 KiB have five good ones. */
     private static void rotInDifferentPlacesIsMended(StandaloneProcess store, S3Client client, List<Path> disks) throws Exception {
         for (int i = 0; i < disks.size(); i++) {
@@ -125,9 +132,7 @@ class PlantedDamageIT {
     void rotOnAFullDisk() throws Exception {
         Path data = folder.resolve("data");
         try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
-            client.createBucket(request -> request.bucket("planted"));
-            client.putObject(request -> request.bucket("planted").key("large"), RequestBody.fromBytes(Deterministic.bytes("large", LARGE)));
-            await().atMost(SOON).until(() -> OperatorCli.run(store, "object", "verify", "planted/large").exitCode() == 0);
+            putWhole(store, client);
             Path full = holders(data).getFirst();
             flipAByte(largeFiles(full).getFirst());
             String disk = full.getFileName().toString();
@@ -144,9 +149,7 @@ class PlantedDamageIT {
     void rotBesideTwoLostDisks() throws Exception {
         Path data = folder.resolve("data");
         try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
-            client.createBucket(request -> request.bucket("planted"));
-            client.putObject(request -> request.bucket("planted").key("large"), RequestBody.fromBytes(Deterministic.bytes("large", LARGE)));
-            await().atMost(SOON).until(() -> OperatorCli.run(store, "object", "verify", "planted/large").exitCode() == 0);
+            putWhole(store, client);
             List<Path> holders = holders(data);
             flipAByte(largeFiles(holders.getFirst()).getFirst());
             // Both are gone before either is rebuilt.
