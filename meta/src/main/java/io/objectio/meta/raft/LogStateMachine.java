@@ -151,8 +151,8 @@ final class LogStateMachine<R> extends BaseStateMachine {
     }
 
     /**
-     * Ratis 3.3.0 takes the configurations of a batch, and drops them again if that batch overwrites the end of its log. The member would count majorities among
-     * those of before. At a start they are read from the log.
+     * Ratis 3.3.0 can forget a configuration that is in its log, and would count majorities among the members of before. {@link FollowerInbox} prevents that, unless
+     * a heartbeat commits between the two parts of a batch. At a start they are read from the log.
      */
     private void checkMembers(RaftServer server, long index, RaftConfigurationProto committed) {
         try {

@@ -96,9 +96,7 @@ public final class RaftMember<R> implements AutoCloseable {
 
     public ClusterId cluster() { return identity.orElseThrow(() -> new IllegalStateException("not started")).cluster(); }
 
-    private RunningMember<R> running() {
-        return running.orElseThrow(() -> new IllegalStateException("the metadata member is not started"));
-    }
+    RunningMember<R> running() { return running.orElseThrow(() -> new IllegalStateException("the metadata member is not started")); }
 
     /**
      * Puts a command in the log; the future ends with the state's answer, or with {@link ProposalFailed}. At most 1 MiB.

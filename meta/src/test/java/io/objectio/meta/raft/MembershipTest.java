@@ -193,12 +193,10 @@ class MembershipTest {
         join(Members.peer("meta4"), directory);
         leader().putNow("with four");
 
-        try (Members.Member back = Members.start(ofOld)) {
-            Members.await("it has all", () -> back.state().commands().contains("with four"));
-            assertThat(back.faults().isEmpty()).as("goes on, with %s", back.raft().peers()).isEqualTo(back.raft().peers().size() == 4);
-        }
-        members.add(Members.start(ofOld));
-        assertThat(members.getLast().raft().peers()).hasSize(4);
+        Members.Member back = Members.start(ofOld);
+        members.add(back);
+        Members.await("it has all", () -> back.state().commands().contains("with four"));
+        assertThat(back.raft().peers()).hasSize(4);
     }
 
     @Test

@@ -1,0 +1,134 @@
+package io.objectio.meta.raft;
+
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import java.util.concurrent.ExecutionException;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.protocol.TermIndex;
+import java.time.Duration;
+import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+
+/**
+ * Hands what leaders and candidates send to Ratis in an order in which it answers truly. Raft's proofs take a message as one step; Ratis 3.3.0 accepts a batch,
+ * puts it into its log later, and judges other messages in between (decision 0024, {@code FollowerTest}).
+ *
+ * <p>Only the next batch of the same term may follow one that is being written. Any other batch, a vote and a snapshot wait until all are on the disk. Heartbeats and
+ * pre-votes do not wait. An IOException acknowledges nothing, and the sender tries again.
+ *
+ * <p>Threads: gRPC's, one for each stream; they do the waiting.
+ */
+final class FollowerInbox {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final RaftServer server;
+    /** Ends when all batches that were handed over have ended, well or not. */
+    private CompletableFuture<?> written = CompletableFuture.completedFuture(null);
+    /** The leader's term and the last index of the batch that was handed over last. */
+    private LogPosition handedOver = LogPosition.NONE;
+
+    FollowerInbox(RaftServer server) { this.server = server; }
+
+    CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        refuseIfForAnother(request.getServerRequest());
+        RaftServer.Division division = server.getDivision(RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
+        return request.getEntriesCount() == 0 ? heartbeat(request, division.getRaftLog()) : batch(request, division);
+    }
+
+    /** Whoever it was meant for: a vote counts for the one that gave it, and the answer tells a former member that it is out. */
+    RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        if (request.getPreVote()) {
+            return server.requestVote(request);
+        }
+        synchronized (this) {
+            awaitWritten();
+            return server.requestVote(request);
+        }
+    }
+
+    synchronized InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
+        refuseIfForAnother(request.getServerRequest());
+        awaitWritten();
+        return server.installSnapshot(request);
+    }
+
+    /** A leader counts an acknowledgement for whom it has called, and the lives of a node share an address. */
+    private void refuseIfForAnother(RaftRpcRequestProto request) throws IOException {
+        if (!request.getReplyId().equals(server.getId().toByteString())) {
+            throw new IOException(server.getId() + " runs at the address of " + request.getReplyId().toStringUtf8()
+                    + " and does not answer for it. Was it started on an older folder?");
+        }
+    }
+
+    /** While the entry that it follows is still on its way into the log, a commit would be of what that one is about to overwrite. */
+    private CompletableFuture<AppendEntriesReplyProto> heartbeat(AppendEntriesRequestProto request, RaftLog log) throws IOException {
+        boolean matches = request.hasPreviousLog() && log.contains(TermIndex.valueOf(request.getPreviousLog()));
+        return server.appendEntriesAsync(matches ? request : withoutCommit(request, 0));
+    }
+
+    private synchronized CompletableFuture<AppendEntriesReplyProto> batch(AppendEntriesRequestProto request, RaftServer.Division division)
+            throws IOException {
+        List<LogEntryProto> entries = request.getEntriesList();
+        boolean follows = request.getLeaderTerm() == handedOver.term() && entries.getFirst().getIndex() > handedOver.index();
+        boolean namesMembers = entries.stream().anyMatch(LogEntryProto::hasConfigurationEntry);
+        if (!follows || namesMembers) {
+            awaitWritten();
+        }
+        TermIndex last = TermIndex.valueOf(entries.getLast());
+        if (last.getIndex() < division.getRaftConf().getLogEntryIndex() && division.getRaftLog().contains(last)) {
+            // Nothing new, and Ratis would forget the members named behind it. The batch that has those acknowledges these entries too.
+            return server.appendEntriesAsync(withoutCommit(request, 0)).thenApply(reply -> reply.toBuilder().setIsHearbeat(false).build());
+        }
+        if (namesMembers) {
+            overwriteFirst(request, division.getRaftLog());
+        }
+        return handOver(request);
+    }
+
+    /** Ratis forgets the members named in a batch that truncates its log, so that is done by a batch of its own. */
+    private void overwriteFirst(AppendEntriesRequestProto request, RaftLog log) throws IOException {
+        for (int i = 0; i < request.getEntriesCount(); i++) {
+            TermIndex held = log.getTermIndex(request.getEntries(i).getIndex());
+            if (held != null && held.getTerm() != request.getEntries(i).getTerm()) {
+                // What refuses or fails this part does so to the whole batch, and the leader hears of that.
+                var _ = handOver(withoutCommit(request, i + 1));
+                awaitWritten();
+                return;
+            }
+        }
+    }
+
+    private static AppendEntriesRequestProto withoutCommit(AppendEntriesRequestProto request, int entries) {
+        return request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).clearEntries()
+                .addAllEntries(request.getEntriesList().subList(0, entries)).build();
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> handOver(AppendEntriesRequestProto request) throws IOException {
+        CompletableFuture<AppendEntriesReplyProto> reply = server.appendEntriesAsync(request);
+        written = CompletableFuture.allOf(written, reply.handle((_, _) -> null));
+        handedOver = new LogPosition(request.getLeaderTerm(), request.getEntriesList().getLast().getIndex());
+        return reply;
+    }
+
+    private void awaitWritten() throws IOException {
+        try {
+            written.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            throw new IOException(server.getId() + " has not written its log within " + PATIENCE.toSeconds() + " s. Look at its disk.", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while the log of " + server.getId() + " was written", e);
+        }
+    }
+}

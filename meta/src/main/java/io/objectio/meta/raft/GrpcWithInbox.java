@@ -1,0 +1,45 @@
+package io.objectio.meta.raft;
+
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.conf.Parameters;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+
+/** Ratis' gRPC, the same on the wire, with a {@link FollowerInbox} between it and the server. Public because Ratis makes it from its name. */
+public final class GrpcWithInbox implements RpcType {
+    @Override
+    public String name() { return GrpcWithInbox.class.getName(); }
+
+    @Override
+    public RpcFactory newFactory(Parameters parameters) {
+        return new GrpcFactory(parameters) {
+            @Override
+            public GrpcServices newRaftServerRpc(RaftServer server) { return super.newRaftServerRpc(behindInbox(server)); }
+        };
+    }
+
+    private static RaftServer behindInbox(RaftServer server) {
+        FollowerInbox inbox = new FollowerInbox(server);
+        InvocationHandler handler = (_, method, arguments) -> {
+            try {
+                return switch (method.getName()) {
+                    case "appendEntriesAsync" -> inbox.append((AppendEntriesRequestProto) arguments[0]);
+                    case "requestVote" -> inbox.vote((RequestVoteRequestProto) arguments[0]);
+                    case "installSnapshot" -> inbox.install((InstallSnapshotRequestProto) arguments[0]);
+                    default -> method.invoke(server, arguments);
+                };
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return (RaftServer) Proxy.newProxyInstance(RaftServer.class.getClassLoader(), new Class<?>[]{RaftServer.class}, handler);
+    }
+}
