@@ -199,8 +199,8 @@ final class LogStateMachine<R> extends BaseStateMachine {
     }
 
     /** Hears of the last index before Ratis syncs it, on the thread that writes the log: must be short, and must not ask for the log's lock. */
-    void beforeSync(LongConsumer listener) {
-        beforeSync = listener;
+    synchronized void beforeSync(LongConsumer listener) {
+        beforeSync = beforeSync.andThen(listener);
     }
 
     @Override

@@ -53,11 +53,7 @@ class FollowerTest {
 
     /** Returns when the entry is written, and its sync stands still. */
     private void stallAt(LogEntryProto previous, LogEntryProto entry) throws Exception {
-        CompletableFuture<Void> reached = new CompletableFuture<>();
-        follower.raft().running().machine().beforeSync(_ -> {
-            reached.complete(null);
-            diskGoesOn.join();
-        });
+        CompletableFuture<Void> reached = follower.stallSyncsUntil(diskGoesOn);
         var _ = leader.append(entry.getTerm(), 0, previous, entry);
         reached.get();
     }

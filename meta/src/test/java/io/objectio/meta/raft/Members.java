@@ -33,6 +33,16 @@ final class Members {
 
         long putNow(String command) throws Exception { return put(command).get(20, TimeUnit.SECONDS); }
 
+        /** The answer ends when a sync of the log has come to stand. */
+        CompletableFuture<Void> stallSyncsUntil(CompletableFuture<Void> end) {
+            CompletableFuture<Void> reached = new CompletableFuture<>();
+            raft.running().machine().beforeSync(_ -> {
+                reached.complete(null);
+                end.join();
+            });
+            return reached;
+        }
+
         void awaitReady() throws Exception { raft.whenReady().get(20, TimeUnit.SECONDS); }
 
         @Override
