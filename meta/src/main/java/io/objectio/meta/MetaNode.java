@@ -10,7 +10,6 @@ import io.objectio.meta.raft.RaftMember;
 import io.objectio.meta.service.FirstStart;
 import io.objectio.meta.service.MetaReplica;
 import io.objectio.meta.service.MetaService;
-import io.objectio.meta.service.StateDigest;
 import io.objectio.meta.store.RocksMemory;
 import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.MutationAnswer;
@@ -144,11 +143,6 @@ public final class MetaNode implements AutoCloseable {
     /** Takes a checkpoint now; copies begin with one. */
     public CompletableFuture<Long> checkpoint() {
         return running().member().checkpoint();
-    }
-
-    /** The state's digest and the index that it belongs to: equal on all members at the same index. */
-    public StateDigest digest() {
-        return running().service().digest();
     }
 
     @Override

@@ -1,5 +1,10 @@
 package io.objectio.meta;
 
+import java.nio.file.Files;
+import org.junit.jupiter.api.DisplayName;
+import io.objectio.meta.store.RocksMemory;
+import io.objectio.meta.store.RowStore;
+import io.objectio.meta.store.RocksRowStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.BucketId;
@@ -38,6 +43,7 @@ class MetaGroupTest {
     Path directory;
     private final NodeFixture fixture = new NodeFixture();
     private final List<NodeFixture.Node> nodes = new ArrayList<>();
+    private final List<MetaConfig> configs = new ArrayList<>();
 
     @BeforeEach
     void start() throws Exception {
@@ -51,10 +57,11 @@ class MetaGroupTest {
         RaftTimeouts timeouts = new RaftTimeouts(Duration.ofMillis(500), Duration.ofMillis(1000));
         for (RaftMemberConfig.Peer peer : peers) {
             int port = Integer.parseInt(peer.address().substring(peer.address().indexOf(':') + 1));
-            nodes.add(fixture.start(new MetaConfig(peer, directory.resolve(peer.node().name()),
+            configs.add(new MetaConfig(peer, directory.resolve(peer.node().name()),
                     new RaftMemberConfig.Begin.AsGroup(peers, Optional.of(group)), Optional.of(cluster), Optional.empty(), "127.0.0.1",
                     port,
-                    timeouts, Optional.empty(), MetaServiceConfig.DEFAULT, 32L << 20)));
+                    timeouts, Optional.empty(), MetaServiceConfig.DEFAULT, 32L << 20));
+            nodes.add(fixture.start(configs.getLast()));
         }
         for (NodeFixture.Node node : nodes) {
             node.node().whenReady().get(30, TimeUnit.SECONDS);
@@ -112,6 +119,51 @@ class MetaGroupTest {
                     .isInstanceOf(MetaResponse.ObjectFound.class);
         }
         await("both have applied the same and have the same digest",
-                () -> nodes.get(0).node().digest().equals(nodes.get(1).node().digest()));
+                this::haveOneDigest);
+        assertThat(verifyRows()).as("with one of them down").isEmpty();
+    }
+
+    private List<MetaResponse.DigestIs> digests() {
+        return nodes.stream().map(node -> (MetaResponse.DigestIs) node.rpc()
+                .call(node.address(), new MetaRequest.GetDigest(), Duration.ofSeconds(20)).join()).toList();
+    }
+
+    private boolean haveOneDigest() { return digests().stream().distinct().count() == 1; }
+
+    private List<String> verifyRows() throws Exception {
+        List<String> problems = new ArrayList<>();
+        for (String cursor = "r:"; !cursor.isEmpty();) {
+            var page = (AdminResponse.VerifiedPage) fixture.ask(leader().address(), new AdminRequest.VerifyFull(cursor));
+            problems.addAll(page.problems());
+            cursor = page.cursor();
+        }
+        return problems;
+    }
+
+    @Test
+    @DisplayName("R14: verify --full names a member that has left out an entry")
+    void namesAMemberThatHasDiverged() throws Exception {
+        MetaConfig odd = configs.get((nodes.indexOf(leader()) + 1) % 3);
+        Path state = odd.directory().resolve("state");
+        Path older = directory.resolve("older");
+        nodes.remove(configs.indexOf(odd)).close();
+        try (RocksMemory memory = new RocksMemory(32L << 20)) {
+            try (RowStore store = RocksRowStore.open(state, memory)) {
+                store.checkpoint(older);
+            }
+            nodes.add(fixture.start(odd));
+            fixture.openSession(leader().address());
+            await("all have the same", this::haveOneDigest);
+            nodes.removeLast().close();
+            try (RowStore right = RocksRowStore.open(state, memory); RowStore wrong = RocksRowStore.open(older, memory)) {
+                wrong.commit(wrong.batch(), right.applied());
+                wrong.flush();
+            }
+        }
+        Files.move(state, directory.resolve("right"));
+        Files.move(older, state);
+        nodes.add(fixture.start(odd));
+        fixture.openSession(leader().address());
+        assertThat(verifyRows()).singleElement().asString().startsWith("metadata of " + odd.node() + " differs");
     }
 }

@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.buffer.Bytes;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.CommandLimits;
 import io.objectio.meta.command.LogCommand;
@@ -74,6 +75,18 @@ final class MetaLog {
     Optional<String> waits(Duration age) { return clock.waits(age); }
 
     MetaReader read() { return replica.read(); }
+
+    /** Of the state as it is applied here, whoever leads. */
+    MetaResponse.DigestIs digest() {
+        try (MetaReader reader = read()) {
+            return new MetaResponse.DigestIs(reader.applied().index(), reader.digest());
+        }
+    }
+
+    /** Empty if that entry is not applied here yet, or too long ago. */
+    Optional<Bytes> digestAt(long index) {
+        return replica.state().digestAt(index);
+    }
 
     /** What a request gets whose command or barrier had no answer. */
     static MetaResponse failure(Throwable failure, boolean write) {

@@ -60,9 +60,9 @@ public final class MetaReplica implements ReplicatedState<MutationAnswer> {
         }
 
         /** A view of the state as it is now; close it soon. */
-        MetaReader read() {
-            return current.orElseThrow(() -> new IllegalStateException("the metadata state is not open")).state.read();
-        }
+        MetaReader read() { return state().read(); }
+
+        MetaState state() { return current.orElseThrow(() -> new IllegalStateException("the metadata state is not open")).state; }
     }
 
     private final RowStore store;

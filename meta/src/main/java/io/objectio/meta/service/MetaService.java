@@ -139,13 +139,6 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         return initialised;
     }
 
-    /** Of the state as it is applied here, whoever leads. */
-    public StateDigest digest() {
-        try (MetaReader reader = metaLog.read()) {
-            return new StateDigest(reader.applied().index(), reader.digest());
-        }
-    }
-
     /** What is whole and what is not, of the state as it is applied here. */
     public Counts counts() {
         try (MetaReader reader = metaLog.read()) {

@@ -55,13 +55,15 @@ final class Verifier {
     private final FreshReads reads;
     private final StateCache cache;
     private final RepairDesk desk;
+    private final DivergedMembers diverged;
     private final Rpc rpc;
     private final ShardChecks checks;
 
-    Verifier(FreshReads reads, StateCache cache, RepairDesk desk, Rpc rpc) {
+    Verifier(FreshReads reads, StateCache cache, RepairDesk desk, DivergedMembers diverged, Rpc rpc) {
         this.reads = reads;
         this.cache = cache;
         this.desk = desk;
+        this.diverged = diverged;
         this.rpc = rpc;
         this.checks = new ShardChecks(rpc);
     }
@@ -231,10 +233,12 @@ final class Verifier {
     /** What operators are told of missing shards is counted as rows change; here it is compared with the rows, and the rows with each other. */
     private Message rowsPage(String place) {
         MetaReader.RowsChecked checked = reads.view(reader -> reader.checkRows(cache.map(reader), place)).join();
-        checked.problems().forEach(problem -> log.error("verification: {}", problem));
+        List<String> problems = new ArrayList<>(checked.next().isEmpty() ? diverged.find() : List.of());
+        problems.addAll(checked.problems());
+        problems.forEach(problem -> log.error("verification: {}", problem));
         return new AdminResponse.VerifiedPage(checked.next().isEmpty() ? "" : ROWS + checked.next(), checked.next().isEmpty(), 0, 0, 0, 0,
                 0, 0,
-                checked.dangling(), 0, checked.problems().stream().limit(MAX_PROBLEMS).toList());
+                checked.dangling(), 0, problems.stream().limit(MAX_PROBLEMS).toList());
     }
 
     /** Shards without a row whose session has ended: an open one may still name them. */

@@ -1,5 +1,9 @@
 package io.objectio.meta.state;
 
+import io.objectio.common.buffer.Bytes;
+import java.util.TreeMap;
+import java.util.NavigableMap;
+import java.util.Map;
 import io.objectio.common.id.SessionId;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.CommandLimits;
@@ -31,8 +35,12 @@ import java.util.Optional;
  */
 public final class MetaState {
     private static final String NOTE = "note/";
+    /** A member that is further behind is not compared with this one. */
+    private static final int KEPT_DIGESTS = 4_096;
 
     private final RowStore store;
+    /** By the index of the entry. Its own lock. */
+    private final NavigableMap<Long, Bytes> recentDigests = new TreeMap<>();
 
     /** The state that the store has; the store stays the caller's to close. */
     public MetaState(RowStore store) { this.store = store; }
@@ -61,12 +69,34 @@ public final class MetaState {
             RowBatch rows = new RowBatch(group);
             answers.add(entry.entry().commands().stream().map(command -> applyCommand(rows, command)).toList());
             Digest.extend(rows, last);
+            remember(last.index(), Digest.read(rows));
             rows.addTo(group);
         }
         if (last.index() > store.applied().index()) {
             store.commit(group, last);
         }
         return answers;
+    }
+
+    private void remember(long index, Bytes digest) {
+        synchronized (recentDigests) {
+            recentDigests.put(index, digest);
+            if (recentDigests.size() > KEPT_DIGESTS) {
+                recentDigests.pollFirstEntry();
+            }
+        }
+    }
+
+    /** The digest as it was after that entry; empty if it is not applied yet, or too long ago. Any thread. */
+    public Optional<Bytes> digestAt(long index) {
+        try (MetaReader now = read()) {
+            if (index >= now.applied().index()) {
+                return index == now.applied().index() ? Optional.of(now.digest()) : Optional.empty();
+            }
+        }
+        synchronized (recentDigests) {
+            return Optional.ofNullable(recentDigests.floorEntry(index)).map(Map.Entry::getValue);
+        }
     }
 
     /** An entry of Raft's own without commands: only the index moves. Passed over if the state contains it already. */

@@ -1,5 +1,8 @@
 package io.objectio.meta.state;
 
+import io.objectio.meta.command.LogCommand;
+import java.util.stream.LongStream;
+import io.objectio.meta.command.LogEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.buffer.Bytes;
@@ -85,6 +88,20 @@ class MetaModelTest {
             store = store.afterCrash();
         }
         assertThat(replay(driver.log(), store, random, false)).isEqualTo(digest);
+    }
+
+    @Test
+    void knowsTheDigestsOfItsLastEntriesAndOfNoOthers() {
+        MetaState state = new MetaState(new MemoryRowStore());
+        LogEntry entry = new LogEntry(1, List.of(LogCommand.of(Instant.EPOCH, new Command.BeginGeneration(1))));
+        state.apply(entry, 1, 1);
+        Bytes first = state.digestAt(1).orElseThrow();
+        state.advance(2, 2);
+        state.apply(entry, 2, 3);
+        assertThat(state.digestAt(1)).contains(first).isEqualTo(state.digestAt(2)).isNotEqualTo(state.digestAt(3));
+        assertThat(state.digestAt(4)).isEmpty();
+        LongStream.range(4, 5_000).forEach(index -> state.apply(entry, 2, index));
+        assertThat(state.digestAt(3)).isEmpty();
     }
 
     @Test

@@ -140,6 +140,9 @@ public sealed interface MetaRequest extends Message {
     /** Who this member is and how far it is, whether it leads or not. Answer: MemberIs. */
     record GetMember() implements OfGroup {}
 
+    /** What this member has applied, whether it leads or not. Answer: DigestIs. */
+    record GetDigest() implements OfGroup {}
+
     /**
      * Part of a disk's inventory: all shards that it has behind after, up to upTo (empty: to the end). Answer: InventoryCompared.
      *

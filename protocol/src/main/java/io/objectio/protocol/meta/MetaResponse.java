@@ -1,5 +1,6 @@
 package io.objectio.protocol.meta;
 
+import io.objectio.common.buffer.Bytes;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.PgRow;
@@ -177,6 +178,9 @@ public sealed interface MetaResponse extends Message {
                 OfGroup {
         public MemberIs { members = List.copyOf(members); }
     }
+
+    /** The hash chain over all that was applied up to the index: equal on all members at the same index. */
+    record DigestIs(long index, Bytes digest) implements OfGroup {}
 
     record SparseBlobs(List<SparseBlob> blobs) implements MetaResponse {
         public SparseBlobs { blobs = List.copyOf(blobs); }

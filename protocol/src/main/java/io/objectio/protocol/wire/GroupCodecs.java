@@ -1,5 +1,6 @@
 package io.objectio.protocol.wire;
 
+import io.objectio.common.buffer.Bytes;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.NodeId;
 import io.objectio.protocol.admin.AdminRequest;
@@ -20,6 +21,7 @@ final class GroupCodecs {
             case MetaRequest.Invite _ -> MessageTypes.INVITE;
             case MetaRequest.Admit _ -> MessageTypes.ADMIT;
             case MetaRequest.GetMember _ -> MessageTypes.GET_MEMBER;
+            case MetaRequest.GetDigest _ -> MessageTypes.GET_DIGEST;
         };
     }
 
@@ -30,7 +32,7 @@ final class GroupCodecs {
                 Fields.putNode(out, node);
                 out.i32(incarnation).text(raftAddress).text(rpcAddress);
             }
-            case MetaRequest.GetMember() -> {
+            case MetaRequest.GetMember _,MetaRequest.GetDigest _ -> {
             }
         }
     }
@@ -45,6 +47,7 @@ final class GroupCodecs {
                 yield Optional.of(new MetaRequest.Admit(node, incarnation, raftAddress, in.text()));
             }
             case MessageTypes.GET_MEMBER -> Optional.of(new MetaRequest.GetMember());
+            case MessageTypes.GET_DIGEST -> Optional.of(new MetaRequest.GetDigest());
             default -> Optional.empty();
         };
     }
@@ -54,6 +57,7 @@ final class GroupCodecs {
             case MetaResponse.Invited _ -> MessageTypes.INVITED;
             case MetaResponse.Admitted _ -> MessageTypes.ADMITTED;
             case MetaResponse.MemberIs _ -> MessageTypes.MEMBER_IS;
+            case MetaResponse.DigestIs _ -> MessageTypes.DIGEST_IS;
         };
     }
 
@@ -67,6 +71,7 @@ final class GroupCodecs {
             }
             case MetaResponse.MemberIs(var group, var generation, var peer, var led, var term, var lastTerm, var lastIndex, var members) ->
                 putGroup(out, group, generation).text(peer).bool(led).i64(term).i64(lastTerm).i64(lastIndex).texts(members);
+            case MetaResponse.DigestIs(var index, var digest) -> out.i64(index).bytes(digest.toArray());
         }
     }
 
@@ -79,6 +84,7 @@ final class GroupCodecs {
                 yield Optional.of(new MetaResponse.Invited(cluster, group, generation, in.i32()));
             }
             case MessageTypes.ADMITTED -> Optional.of(new MetaResponse.Admitted());
+            case MessageTypes.DIGEST_IS -> Optional.of(new MetaResponse.DigestIs(in.i64(), Bytes.of(in.byteArray())));
             case MessageTypes.MEMBER_IS -> {
                 UUID group = getGroup(in);
                 int generation = in.i32();

@@ -67,6 +67,7 @@ final class MessageTypes {
     static final int INVITE = 0x0361;
     static final int ADMIT = 0x0362;
     static final int GET_MEMBER = 0x0363;
+    static final int GET_DIGEST = 0x0364;
 
     static final int SUBMITTED = 0x0401;
     static final int META_FAILED = 0x0402;
@@ -94,6 +95,7 @@ final class MessageTypes {
     static final int INVITED = 0x0461;
     static final int ADMITTED = 0x0462;
     static final int MEMBER_IS = 0x0463;
+    static final int DIGEST_IS = 0x0464;
 
     static final int LIST_OSDS = 0x0501;
     static final int LIST_DISKS = 0x0502;
