@@ -1,5 +1,6 @@
 package io.objectio.meta;
 
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.meta.service.MetaService;
@@ -14,7 +15,7 @@ final class MetaMetrics {
     /** service: empty while the node does not run. */
     static void register(MetricsRegistry metrics, Supplier<Optional<MetaService>> service) {
         metrics.gauge("objectio_osd_up", "Whether an OSD is UP (1) or DOWN (0), from the metadata's rows",
-                sample -> service.get().map(MetaService::osds).orElse(List.of())
+                sample -> service.get().flatMap(MetaService::map).map(ClusterMap::osds).orElse(List.of())
                         .forEach(osd -> sample.is(osd.state() == OsdState.UP ? 1 : 0, osd.id().name())),
                 "osd");
         metrics.gauge("objectio_blobs",

@@ -1,5 +1,7 @@
 package io.objectio.meta;
 
+import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
@@ -129,12 +131,17 @@ public final class MetaNode implements AutoCloseable {
 
     /** Does this node lead, with everything applied and a majority behind it? */
     public boolean leading() {
-        return running().member().leading();
+        return running.filter(now -> now.member().leading()).isPresent();
     }
 
     /** Makes copies of this node's folder; of use also after it was closed. */
     public FolderCopy folderCopy() {
         return running().member().folderCopy();
+    }
+
+    /** As it is applied here; none while the node does not run. */
+    public List<DiskRow> disks() {
+        return running.flatMap(now -> now.service().map()).map(ClusterMap::disks).orElse(List.of());
     }
 
     /** The last entry of its log. */

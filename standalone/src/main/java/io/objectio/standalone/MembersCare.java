@@ -9,10 +9,8 @@ import io.objectio.meta.MetaNode;
 import io.objectio.meta.raft.Invitation;
 import io.objectio.meta.raft.RaftMember;
 import io.objectio.meta.raft.RaftMemberConfig.Begin;
-import io.objectio.osd.disk.SuperblockStore;
 import io.objectio.protocol.rpc.Rpc;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -28,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Looks after the metadata members while the store runs: one whose disk is gone or that has failed is stopped, starts again when its disk is back, and is
- * made anew on another disk after a while.
+ * made anew on another disk after a while. So is one whose disk is FAILED or DRAINING, as that is going to be pulled.
  */
 final class MembersCare implements AutoCloseable {
     /** A disk that is away for shorter comes back with its member. */
@@ -37,7 +35,7 @@ final class MembersCare implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(MembersCare.class);
 
     private final MetadataMembers group;
-    private final Roster roster;
+    private final MetadataDisks disks;
     private final Rpc rpc;
     private final Ticker ticker;
     private final ExecutorService threads;
@@ -45,7 +43,9 @@ final class MembersCare implements AutoCloseable {
     /** What is done for a member now, on a thread of its own, as a disk may hang. */
     private final Map<NodeId, Future<?>> busy = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> lastRunning = new ConcurrentHashMap<>();
-    /** Whose folder was not good enough to start from. */
+    /** Since when a member's disk is on its way out. */
+    private final Map<NodeId, Long> leaving = new ConcurrentHashMap<>();
+    /** Whose folder was not good enough to start from, or is to be left. */
     private final Set<NodeId> refused = ConcurrentHashMap.newKeySet();
     /** Where members are being made anew: two must not choose one disk. */
     private final Map<NodeId, Path> chosen = new ConcurrentHashMap<>();
@@ -55,9 +55,9 @@ final class MembersCare implements AutoCloseable {
     private volatile int generation;
     private volatile boolean closing;
 
-    MembersCare(MetadataMembers group, Roster roster, Rpc rpc, Ticker ticker, ExecutorService threads) {
+    MembersCare(MetadataMembers group, MetadataDisks disks, Rpc rpc, Ticker ticker, ExecutorService threads) {
         this.group = group;
-        this.roster = roster;
+        this.disks = disks;
         this.rpc = rpc;
         this.ticker = ticker;
         this.threads = threads;
@@ -80,11 +80,38 @@ final class MembersCare implements AutoCloseable {
     private void look(MetadataMember member) {
         if (member.isWell()) {
             lastRunning.put(member.node(), ticker.nanos());
+            if (hasToMove(member) && canSpareOne()) {
+                leaving.remove(member.node());
+                busy.put(member.node(), threads.submit(() -> leave(member)));
+            }
             return;
         }
         Future<?> before = busy.get(member.node());
         if (!closing && (before == null || before.isDone())) {
             busy.put(member.node(), threads.submit(() -> mend(member)));
+        }
+    }
+
+    private boolean canSpareOne() {
+        return !closing && busy.values().stream().allMatch(Future::isDone) && group.all().stream().allMatch(MetadataMember::isWell);
+    }
+
+    private boolean hasToMove(MetadataMember member) {
+        if (staying().stream().map(MetadataCopies::folder).anyMatch(member.folder()::equals)) {
+            leaving.remove(member.node());
+            return false;
+        }
+        return ticker.nanos() - leaving.computeIfAbsent(member.node(), _ -> ticker.nanos()) > REPLACE_AFTER.toNanos();
+    }
+
+    private List<Path> staying() { return group.anyRunning().map(disks::staying).orElseGet(disks::all); }
+
+    /** Only where a better place is free. Its folder stays as it is, and it starts there again should the others lose their majority before it is made anew. */
+    private void leave(MetadataMember member) {
+        if (!useless.containsAll(free(staying(), takenBeside(member)))) {
+            log.info("metadata member leaves a disk that is going out of service node={} folder={}", member.node(), member.folder());
+            refused.add(member.node());
+            member.stop();
         }
     }
 
@@ -149,18 +176,11 @@ final class MembersCare implements AutoCloseable {
         log.info("metadata member made anew node={} folder={}", member.node(), folder.get());
     }
 
-    /** A folder for it on a disk without a member, on a device without one if there is any; its own disk is as good if it works. */
+    /** A folder for it on a disk without a member: one that stays, and on a device without a member, if there is any. Its own disk is as good if it works. */
     private synchronized Optional<Path> choose(MetadataMember member) {
-        Set<Path> taken = new HashSet<>();
-        for (MetadataMember other : group.all()) {
-            if (!other.equals(member)) {
-                taken.add(other.folder());
-                Optional.ofNullable(chosen.get(other.node())).ifPresent(taken::add);
-            }
-        }
-        List<Path> folders = roster.disks().stream().map(Roster.Disk::path)
-                .filter(disk -> Files.exists(disk.resolve(SuperblockStore.FILE_A)))
-                .map(MetadataCopies::folder).filter(folder -> !taken.contains(folder)).toList();
+        Set<Path> taken = takenBeside(member);
+        List<Path> best = free(staying(), taken);
+        List<Path> folders = useless.containsAll(best) ? free(disks.all(), taken) : best;
         if (useless.containsAll(folders)) {
             useless.clear();
         }
@@ -168,6 +188,21 @@ final class MembersCare implements AutoCloseable {
                 .filter(free -> !useless.contains(free)).findFirst();
         folder.ifPresent(free -> chosen.put(member.node(), free));
         return folder;
+    }
+
+    private Set<Path> takenBeside(MetadataMember member) {
+        Set<Path> taken = new HashSet<>();
+        for (MetadataMember other : group.all()) {
+            if (!other.equals(member)) {
+                taken.add(other.folder());
+                Optional.ofNullable(chosen.get(other.node())).ifPresent(taken::add);
+            }
+        }
+        return taken;
+    }
+
+    private static List<Path> free(List<Path> disks, Set<Path> taken) {
+        return disks.stream().filter(MetadataDisks::isThere).map(MetadataCopies::folder).filter(folder -> !taken.contains(folder)).toList();
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.objectio.meta.MetaNode;
 import io.objectio.meta.raft.FolderCopy;
 import io.objectio.meta.raft.LogPosition;
 import io.objectio.osd.disk.DiskLayout;
-import io.objectio.osd.disk.SuperblockStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Keeps copies of the one metadata member's folder on disks of shards, in {@code DISK/metadata}: where the folder is lost, the store goes on with a copy
  * ({@link LostMetadata}) and lacks what came after it, which is the last seconds, or nothing after a clean stop.
  *
- * <p>Three disks have one, on as many devices as there are: two disks may be lost together with the metadata. Each copy is made on a thread of its
+ * <p>Three disks that stay in service have one, on as many devices as there are: two disks may be lost together with the metadata. Each copy is made on a thread of its
  * own, as a disk may hang.
  */
 final class MetadataCopies implements AutoCloseable {
@@ -50,24 +49,39 @@ final class MetadataCopies implements AutoCloseable {
 
     private final Supplier<MetaNode> node;
     private final DataDirectory directory;
-    private final List<Path> disks;
+    private final MetadataDisks disks;
+    private final String ownDevice;
     private final SystemScheduler scheduler = new SystemScheduler("metadata-copies");
     private final ExecutorService threads = Executors
             .newThreadPerTaskExecutor(Thread.ofPlatform().name("metadata-copy-", 0).daemon().factory());
     private final Map<Path, Copy> copies = new HashMap<>();
+    private List<Path> staying = List.of();
+    /** The same disks, as they are chosen. */
+    private List<Path> order = List.of();
     private volatile int kept;
 
-    MetadataCopies(Supplier<MetaNode> node, DataDirectory directory, Path metadata, List<Path> disks) {
+    MetadataCopies(Supplier<MetaNode> node, DataDirectory directory, Path metadata, MetadataDisks disks) {
         this.node = node;
         this.directory = directory;
-        this.disks = Devices.spread(disks, List.of(Devices.of(metadata)), Devices::of);
+        this.disks = disks;
+        this.ownDevice = Devices.of(metadata);
     }
 
     /** Begins when the node runs; the caller goes on. */
     synchronized void begin() {
-        disks.forEach(disk -> copies.put(disk, new Copy(node.get().folderCopy(), CompletableFuture.completedFuture(LogPosition.NONE))));
+        followDisks();
         scheduler.schedule(FIRST, this::round);
         scheduler.repeat(PERIOD, this::round);
+    }
+
+    private void followDisks() {
+        List<Path> now = disks.staying(node.get());
+        if (!now.equals(staying)) {
+            staying = now;
+            order = Devices.spread(now, List.of(ownDevice), Devices::of);
+            now.forEach(disk -> copies.computeIfAbsent(disk,
+                    _ -> new Copy(node.get().folderCopy(), CompletableFuture.completedFuture(LogPosition.NONE))));
+        }
     }
 
     void register(MetricsRegistry metrics) {
@@ -97,6 +111,7 @@ final class MetadataCopies implements AutoCloseable {
             if (!node.get().folderCopy().possible()) {
                 node.get().checkpoint().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             }
+            followDisks();
             copyAll(Optional.of(node.get().last()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -108,8 +123,8 @@ final class MetadataCopies implements AutoCloseable {
     /** last: where the log ends, if that is known; a copy that has it is left alone. */
     private void copyAll(Optional<LogPosition> last) throws InterruptedException {
         List<Path> done = new ArrayList<>();
-        for (Path disk : copies.isEmpty() ? List.<Path>of() : disks) {
-            if (done.size() < WANTED && isThere(disk) && bringUpToDate(disk, last)) {
+        for (Path disk : order) {
+            if (done.size() < WANTED && MetadataDisks.isThere(disk) && bringUpToDate(disk, last)) {
                 done.add(disk);
             }
         }
@@ -117,11 +132,6 @@ final class MetadataCopies implements AutoCloseable {
             log.info("copies of the metadata disks={} wanted={}", done, WANTED);
         }
         kept = done.size();
-    }
-
-    /** A directory whose disk is not mounted is there, too, and must not get a copy. */
-    private static boolean isThere(Path disk) {
-        return Files.exists(disk.resolve(SuperblockStore.FILE_A));
     }
 
     private boolean bringUpToDate(Path disk, Optional<LogPosition> last) throws InterruptedException {

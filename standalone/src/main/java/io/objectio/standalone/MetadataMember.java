@@ -38,7 +38,7 @@ final class MetadataMember {
     private static final int MAX_PENDING = 65_536;
 
     /** What the members of a process share. */
-    record Surroundings(MemoryNetwork network, Clock clock, Ticker ticker, Scheduler scheduler, RandomSource random) {
+    record Surroundings(MemoryNetwork network, Clock clock, Ticker ticker, Scheduler scheduler, RandomSource random, MetadataDisks disks) {
         Rpc rpc(NodeId node) { return new MemoryRpc(network, RpcPeer.Role.META, node.name(), ticker, scheduler, MAX_PENDING); }
     }
 
@@ -117,9 +117,11 @@ final class MetadataMember {
         faulty = false;
         folder = config.directory();
         try {
+            resources.add("folder of " + node, around.disks().occupy(folder, node));
             Rpc rpc = resources.add("rpc of " + node, around.rpc(node));
             MetaNode made = new MetaNode(config,
-                    new MetaService.Surroundings(rpc, around.clock(), around.ticker(), around.scheduler(), around.random(), faults));
+                    new MetaService.Surroundings(rpc, around.clock(), around.ticker(), around.scheduler(), around.random(), faults,
+                            around.disks()::needed));
             made.start();
             resources.add("metadata node", made);
             ExecutorService executor = resources.add(node + " executor",

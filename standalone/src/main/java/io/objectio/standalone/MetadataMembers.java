@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import java.util.Comparator;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.MetaConfig;
@@ -49,7 +50,7 @@ final class MetadataMembers implements AutoCloseable {
         this.directory = directory;
         this.roster = roster;
         this.maker = maker;
-        this.care = new MembersCare(this, roster, rpc, around.ticker(), threads);
+        this.care = new MembersCare(this, around.disks(), rpc, around.ticker(), threads);
         List<StoreFile.Member> known = roster.store().members();
         this.members = known.isEmpty()
                 ? List.of(MetadataMember.alone(new NodeId("meta1"), config.raftPort(), config.meta(), around))
@@ -64,9 +65,9 @@ final class MetadataMembers implements AutoCloseable {
 
     List<String> addresses() { return members.stream().map(member -> MemoryNetwork.SCHEME + member.node()).toList(); }
 
-    /** One that runs, if there is any. */
+    /** One that runs, if there is any; best the leader, which is never behind and alone knows of damage that was reported. */
     Optional<MetaNode> anyRunning() {
-        return members.stream().flatMap(member -> member.running().stream()).findFirst();
+        return members.stream().flatMap(member -> member.running().stream()).max(Comparator.comparing(MetaNode::leading));
     }
 
     MetaNode any() { return anyRunning().orElseThrow(() -> new IllegalStateException("no metadata member runs")); }
@@ -118,7 +119,7 @@ final class MetadataMembers implements AutoCloseable {
     /** The member lives in another folder from here on. */
     void moved(MetadataMember member) throws IOException {
         directory.moved(member.node(), member.folder());
-        keepStoreFile(member);
+        keepStoreFiles();
     }
 
     /** All at once: each hands over what it leads, and the last ones would wait for the others. */

@@ -90,11 +90,12 @@ final class Standalone implements DaemonProcess.Service {
             scheduler = resources.add("scheduler", new SystemScheduler("scheduler"));
             roster = new RosterMaker(config, directory, new FileDiskIo(), clock, random).make();
 
+            MetadataDisks disks = new MetadataDisks(roster, directory);
             meta = resources.add("metadata",
                     new StandaloneMeta(config, directory, roster,
-                            new MetadataMember.Surroundings(network, clock, ticker, scheduler, random)));
+                            new MetadataMember.Surroundings(network, clock, ticker, scheduler, random, disks)));
             meta.register(metrics);
-            List<OsdNode> osds = makeOsds();
+            List<OsdNode> osds = makeOsds(disks);
             DiskOpening opening = resources.add("opening of the disks", DiskOpening.begin(osds));
             meta.start();
             opening.await();
@@ -141,7 +142,7 @@ final class Standalone implements DaemonProcess.Service {
     @Override
     public void close() { resources.close(); }
 
-    private List<OsdNode> makeOsds() {
+    private List<OsdNode> makeOsds(OsdNode.PathKeeper keeper) {
         OsdMemory memory = resources.add("memory of the OSDs", new OsdMemory(clock, ticker, random));
         List<OsdNode> osds = new ArrayList<>();
         // Rebuilds come long after the choice.
@@ -155,7 +156,7 @@ final class Standalone implements DaemonProcess.Service {
                     entry.getValue(), meta.addresses()).withStore(DiskStoreConfig.DEFAULT.withFailures(config.tuning().failedDisk()));
             OsdNode osd = resources.add(name,
                     new OsdNode(settings, rpc(RpcPeer.Role.OSD, name), memory.opener(), healing, ticker, scheduler,
-                            new OsdNode.Orders(directory, Optional.of(memory.switches()))));
+                            new OsdNode.Orders(keeper, Optional.of(memory.switches()))));
             // One thread hands the cells of an OSD over in the order in which they were sent; the disks have their own.
             ExecutorService order = resources.add(name + " executor",
                     UsualPriority.singleThread(name + "-rpc"));

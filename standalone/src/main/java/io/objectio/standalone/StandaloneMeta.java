@@ -75,8 +75,7 @@ final class StandaloneMeta implements AutoCloseable {
                 rpc, around);
         this.copies = members.alone()
                 ? Optional.of(resources.add("copies of the metadata",
-                        new MetadataCopies(members::any, directory, config.data(),
-                                roster.disks().stream().map(Roster.Disk::path).toList())))
+                        new MetadataCopies(members::any, directory, config.data(), around.disks())))
                 : Optional.empty();
         resources.add("metadata members", members);
         copies.ifPresent(kept -> resources.add("rounds of copying", kept::endRounds));

@@ -1,5 +1,6 @@
 package io.objectio.it.fault;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -131,6 +132,45 @@ class MetadataOnDisksIT {
             readsEverything(client);
             assertThat(store.text()).doesNotContain("does not start");
         }
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("A failed and a drained disk are removed only when their members have left: with them and one more gone, all names are there")
+    void movesMembersOffDisksThatAreRetired() throws Exception {
+        Path data = folder.resolve("data");
+        try (StandaloneProcess store = StandaloneProcess.start(data, "--meta-members", "3"); S3Client client = Clients.aws(store)) {
+            client.createBucket(request -> request.bucket(BUCKET));
+            put(client, 5);
+            List<Path> before = homes(data);
+            retireFirstTwoDisks(store);
+            await().atMost(Duration.ofMinutes(2)).until(() -> OperatorCli.run(store, "osd", "remove", "osd1", "--yes").exitCode() == 0);
+            assertThat(store.text().lines().filter(line -> line.contains("metadata member leaves"))).hasSize(2);
+            Files.move(data.resolve("disk1"), folder.resolve("gone1"));
+            Files.move(data.resolve("disk2"), folder.resolve("gone2"));
+            readsEverything(client);
+            await().atMost(Duration.ofMinutes(1)).until(() -> Collections.disjoint(homes(data), before.subList(0, 2)));
+            Files.move(data.resolve("disk3"), folder.resolve("gone3"));
+            readsEverything(client);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("A copy of the metadata on a failed or drained disk is none of the three")
+    void keepsCopiesOnDisksThatStay() throws Exception {
+        Path data = folder.resolve("data");
+        try (StandaloneProcess store = StandaloneProcess.start(data)) {
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(data.resolve("disk3/metadata/store")));
+            assertThat(data.resolve("disk4/metadata")).doesNotExist();
+            retireFirstTwoDisks(store);
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(data.resolve("disk5/metadata/store")));
+        }
+    }
+
+    private static void retireFirstTwoDisks(StandaloneProcess store) throws Exception {
+        assertThat(OperatorCli.run(store, "osd", "disk-fail", "osd1", "disk1", "--yes").exitCode()).isZero();
+        assertThat(OperatorCli.run(store, "osd", "drain", "osd1", "disk2", "--yes").exitCode()).isZero();
     }
 
     /** Where the fifth member lives. */

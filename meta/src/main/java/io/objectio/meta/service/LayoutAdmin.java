@@ -48,13 +48,15 @@ final class LayoutAdmin {
     private final DiskAdministration orders;
     private final Function<MetaReader, AdminResponse.RepairStatus> repair;
     private final BiFunction<MetaReader, DiskRow, AdminResponse.Disk> shown;
+    private final Function<DiskRow, Optional<String>> needed;
     private final TopologyAdmin topology;
     private final RebalanceAdmin rebalance;
 
-    /** repair: as repair status has it. shown: a disk as the tables have it. */
+    /** repair: as repair status has it. shown: a disk as the tables have it. needed: why an empty disk has to stay. */
     LayoutAdmin(MetaLog metaLog, FreshReads reads, StateCache cache, Heartbeats heartbeats, DiskAdministration orders,
             TopologyAdmin topology, Function<MetaReader, AdminResponse.RepairStatus> repair,
-            BiFunction<MetaReader, DiskRow, AdminResponse.Disk> shown) {
+            BiFunction<MetaReader, DiskRow, AdminResponse.Disk> shown,
+            Function<DiskRow, Optional<String>> needed) {
         this.topology = topology;
         this.rebalance = new RebalanceAdmin(metaLog, reads, cache);
         this.metaLog = metaLog;
@@ -64,6 +66,7 @@ final class LayoutAdmin {
         this.orders = orders;
         this.repair = repair;
         this.shown = shown;
+        this.needed = needed;
     }
 
     Message answer(AdminRequest.OfLayout request) {
@@ -230,7 +233,8 @@ final class LayoutAdmin {
     private Removal removal(MetaReader reader, OsdId osd, Optional<String> name) {
         ClusterMap map = cache.map(reader);
         Chosen chosen = choose(map, osd, name);
-        List<String> obstacles = chosen.disks().stream().flatMap(disk -> obstacle(reader, map, disk).stream()).toList();
+        List<String> obstacles = chosen.disks().stream().flatMap(disk -> obstacle(reader, map, disk).or(() -> needed.apply(disk)).stream())
+                .toList();
         return new Removal(chosen.disks(),
                 map.osd(osd).filter(row -> row.state() == OsdState.UP), String.join("; ", obstacles), chosen.unknown());
     }

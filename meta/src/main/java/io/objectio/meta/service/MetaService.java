@@ -1,6 +1,7 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.SessionId;
@@ -80,8 +81,14 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private final CompletableFuture<Void> initialised = new CompletableFuture<>();
     private volatile boolean closed;
 
-    /** What the service needs from the process around it. */
-    public record Surroundings(Rpc rpc, Clock clock, Ticker ticker, Scheduler scheduler, RandomSource random, FaultHandler faults) {}
+    /** What the service needs from the process around it. diskNeeded: why that process cannot do without a disk that has no shards; must not wait. */
+    public record Surroundings(Rpc rpc, Clock clock, Ticker ticker, Scheduler scheduler, RandomSource random, FaultHandler faults,
+            Function<DiskRow, Optional<String>> diskNeeded) {
+        /** Of a process that keeps nothing on the disks of shards. */
+        public Surroundings(Rpc rpc, Clock clock, Ticker ticker, Scheduler scheduler, RandomSource random, FaultHandler faults) {
+            this(rpc, clock, ticker, scheduler, random, faults, _ -> Optional.empty());
+        }
+    }
 
     /** member and replica belong together; both are the caller's to start and close. */
     public MetaService(MetaServiceConfig config, RaftMember<MutationAnswer> member, MetaReplica.Opener replica, FirstStart firstStart,
@@ -146,10 +153,10 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         }
     }
 
-    /** Which OSDs are UP, as it is applied here. */
-    public List<OsdRow> osds() {
+    /** As it is applied here; empty before the cluster is made. */
+    public Optional<ClusterMap> map() {
         try (MetaReader reader = metaLog.read()) {
-            return reader.initialised() ? cache.map(reader).osds() : List.of();
+            return reader.initialised() ? Optional.of(cache.map(reader)) : Optional.empty();
         }
     }
 
