@@ -1,12 +1,13 @@
 package io.objectio.meta;
 
-import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.meta.command.LogEntryCodec;
 import io.objectio.meta.raft.FolderCopy;
+import io.objectio.meta.raft.GroupStatus;
 import io.objectio.meta.raft.LogPosition;
 import io.objectio.meta.raft.RaftMember;
 import io.objectio.meta.service.FirstStart;
@@ -22,8 +23,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -142,6 +145,12 @@ public final class MetaNode implements AutoCloseable {
     /** As it is applied here; none while the node does not run. */
     public List<DiskRow> disks() {
         return running.flatMap(now -> now.service().map()).map(ClusterMap::disks).orElse(List.of());
+    }
+
+    /** The members that answer and write; none unless this one leads. */
+    public Set<String> healthyMembers() {
+        return running.filter(now -> now.member().leading()).stream().flatMap(now -> now.member().status().members().stream())
+                .filter(GroupStatus.Member::healthy).map(GroupStatus.Member::node).collect(Collectors.toSet());
     }
 
     /** The last entry of its log. */

@@ -29,7 +29,7 @@ public record MetaStatusView(AdminResponse.MetaStatus status) implements View {
 
     private static String role(AdminResponse.Member member) { return member.leader() ? "Leader" : "Follower"; }
 
-    private static String state(AdminResponse.Member member) { return member.healthy() ? "Healthy" : "Down"; }
+    private static String state(AdminResponse.Member member) { return member.healthy() ? "Healthy" : member.leader() ? "Stalled" : "Down"; }
 
     private static String behind(AdminResponse.Member member) {
         String entries = member.leader() ? Units.UNKNOWN : Units.count(member.behind());

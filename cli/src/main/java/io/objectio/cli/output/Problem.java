@@ -71,12 +71,17 @@ record Problem(boolean urgent, String what, String next) {
         long healthy = meta.members().stream().filter(Member::healthy).count();
         long spare = healthy - (members / 2 + 1);
         for (Member member : meta.members()) {
-            if (!member.healthy()) {
-                problems.add(new Problem(false, "Metadata node " + member.name() + " is down"
+            if (!member.healthy() && member.leader()) {
+                problems.add(
+                        new Problem(true, "Metadata node " + member.name() + " leads and cannot write its log: nothing can be written.",
+                                "its disk hangs; look at the kernel's messages: dmesg"));
+            } else if (!member.healthy()) {
+                problems.add(new Problem(spare < 0, "Metadata node " + member.name() + " is down"
                         + member.lastSeenMillis().map(millis -> ", last seen " + Units.largest(millis) + " ago").orElse("") + ": " + healthy
-                        + " of " + members + " are left, and " + (spare == 0 ? "none of them" : spare + " of them") + " may be lost.",
+                        + " of " + members + " are left, and "
+                        + (spare < 0 ? "nothing can be written." : (spare == 0 ? "none" : spare) + " of them may be lost."),
                         "start it again (systemctl start objectio-meta@" + member.name() + ")"
-                                + "; if its disk is gone: docs/operations.md, Metadata nodes"));
+                                + "; if its disk hangs or is gone: docs/operations.md, Metadata nodes"));
             }
         }
     }

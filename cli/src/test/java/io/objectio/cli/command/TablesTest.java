@@ -328,11 +328,13 @@ class TablesTest {
     @DisplayName("cluster status says why the light is yellow, and what to do: a metadata node that is down, a disk that failed, an OSD that is DOWN")
     void clusterStatusSaysWhatIsWrongAndWhatToDo() {
         assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY), false, List.of(1500L, 0L, 0L), 0))).isEqualTo(8);
-        assertThat(console.out).contains("Health:     YELLOW, everything can be read and written; one thing needs a look\n").endsWith("""
+        assertThat(console.out).contains("Health:     YELLOW, everything can be read and written; one thing needs a look\n");
+        assertThat(console.out).endsWith(
+                """
 
-                Metadata node meta3 is down, last seen 5m ago: 2 of 3 are left, and none of them may be lost.
-                  Next: start it again (systemctl start objectio-meta@meta3); if its disk is gone: docs/operations.md, Metadata nodes
-                """);
+                        Metadata node meta3 is down, last seen 5m ago: 2 of 3 are left, and none of them may be lost.
+                          Next: start it again (systemctl start objectio-meta@meta3); if its disk hangs or is gone: docs/operations.md, Metadata nodes
+                        """);
 
         assertThat(status(cluster(osds().osds(), eightDisks(DiskState.FAILED), true, List.of(1500L, 20L, 3L), 0))).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "4 things need a look", "osd3 is DOWN with 2 disks, last seen 5m ago.",

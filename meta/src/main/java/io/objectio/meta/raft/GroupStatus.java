@@ -10,6 +10,9 @@ import java.util.Optional;
  * @param committed index of the last committed entry known here
  */
 public record GroupStatus(Optional<String> leader, boolean leading, boolean ready, long term, long committed, List<Member> members) {
+    /** A member that the leader has not heard of for so long is shown as down. */
+    public static final long SILENT_MILLIS = 3_000;
+
     public GroupStatus { members = List.copyOf(members); }
 
     /**
@@ -17,7 +20,9 @@ public record GroupStatus(Optional<String> leader, boolean leading, boolean read
      *
      * @param rpcAddress     where its service answers; may be empty in a group that an older release made
      * @param logIndex       the last entry that it is known to have
-     * @param silentMillis   how long ago the leader heard of it; 0 for the leader itself
+     * @param silentMillis   how long ago the leader heard of it, or for how long its log has hung
      */
-    public record Member(String node, String rpcAddress, boolean leader, long logIndex, long silentMillis) {}
+    public record Member(String node, String rpcAddress, boolean leader, long logIndex, long silentMillis) {
+        public boolean healthy() { return silentMillis <= SILENT_MILLIS; }
+    }
 }

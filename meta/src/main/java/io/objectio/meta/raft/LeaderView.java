@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -40,13 +42,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ratis' division as we use it: appends in process, tells whether this member leads, and watches what Ratis does not: a leader cut off from
- * its majority, a state that stands still, a server that closed itself.
+ * its majority, a log or a state that stands still, a server that closed itself.
  *
  * <pre>
  * from        event                                  to          then
  * following   elected, all before applied            leading     commands and reads are taken
  * leading     majority silent for the timeout        cut off     what waits fails, nothing is taken
  * cut off     majority heard again in the same term  leading
+ * leading     its log hangs, a majority's does not   following   what waits fails
  * any         another leads                          following   what waits fails
  * </pre>
  *
@@ -57,7 +60,7 @@ final class LeaderView<R> {
     private static final Duration END_EXPLAINED = Duration.ofSeconds(3);
     private static final Duration HAND_OVER = Duration.ofSeconds(3);
     private static final Duration SNAPSHOT_AGE = Duration.ofHours(1);
-    private static final Duration LOG_SIZE_CHECK = Duration.ofSeconds(10);
+    static final Duration LOG_SIZE_CHECK = Duration.ofSeconds(10);
     /**
      * A member that begins with nothing, or was away for long, gets what lies behind the last checkpoint as log, and holds it in its heap until it is applied:
      * 450 MB of it were too much for one of 512 MB.
@@ -78,6 +81,7 @@ final class LeaderView<R> {
     private final AtomicLong callIds = new AtomicLong();
     private volatile Optional<ConfigurationSize> size = Optional.empty();
     private volatile boolean cutOff;
+    private final HungLogs hungLogs;
     // Only the watch thread:
     private boolean led;
     private long ledSince;
@@ -85,7 +89,8 @@ final class LeaderView<R> {
     private Duration patience;
     private final Standstill standstill;
     private Optional<Long> endedAt = Optional.empty();
-    private long lastSizeCheck;
+    private CompletableFuture<Void> steppingDown = CompletableFuture.completedFuture(null);
+    // Only the guard's thread:
     private long lastCheckpoint;
 
     LeaderView(RaftServer server, RaftServer.Division division, LogStateMachine<R> machine, Membership membership, RaftTimeouts timeouts,
@@ -97,7 +102,7 @@ final class LeaderView<R> {
         this.timeouts = timeouts;
         this.ticker = ticker;
         this.faults = faults;
-        this.lastSizeCheck = ticker.nanos();
+        this.hungLogs = new HungLogs(server.getId().toString(), ticker.nanos());
         this.lastCheckpoint = ticker.nanos();
         this.standstill = new Standstill(ticker.nanos());
         this.ledSince = ticker.nanos();
@@ -203,7 +208,7 @@ final class LeaderView<R> {
 
     // ---- watching
 
-    /** One look at everything; the watch thread, every 100 ms. */
+    /** One look at everything; the watch thread, every 100 ms. Never touches the disk. */
     void watch(Proposer<R> proposer, Runnable ready) {
         if (!division.getInfo().getLifeCycleState().isRunning() && division.getInfo().getLifeCycleState() != LifeCycle.State.STARTING) {
             watchEnd();
@@ -223,7 +228,19 @@ final class LeaderView<R> {
             ready.run();
         }
         watchProgress(applied, committed);
-        watchLogSize();
+        watchLogs(leads);
+    }
+
+    private void watchLogs(boolean leads) {
+        Map<String, Long> synced = new HashMap<>();
+        if (leads) {
+            synced.putAll(alone() ? Map.of() : Followers.synced(division));
+            synced.put(server.getId().toString(), division.getRaftLog().getFlushIndex());
+        }
+        if (hungLogs.look(ticker.nanos(), last().index(), synced) && steppingDown.isDone()) {
+            log.warn("the leader of the metadata steps down: its disk does not write the log peer={} synced={}", server.getId(), synced);
+            steppingDown = membership.transfer(Optional.empty(), HAND_OVER);
+        }
     }
 
     /** A division that was told to end closes first and says why afterwards. */
@@ -286,12 +303,12 @@ final class LeaderView<R> {
         }
     }
 
-    private void watchLogSize() {
-        long now = ticker.nanos();
-        if (now - lastSizeCheck < LOG_SIZE_CHECK.toNanos()) {
+    /** On the guard's thread, as it may hang with the disk. */
+    void watchLogSize() {
+        if (!division.getInfo().isAlive()) {
             return;
         }
-        lastSizeCheck = now;
+        long now = ticker.nanos();
         boolean aged = now - lastCheckpoint > SNAPSHOT_AGE.toNanos();
         if (aged || logBytes() > LOG_SIZE_LIMIT) {
             lastCheckpoint = now;
@@ -330,23 +347,19 @@ final class LeaderView<R> {
 
     GroupStatus status() {
         List<GroupStatus.Member> members = new ArrayList<>();
-        RoleInfoProto role = division.getInfo().getRoleInfoProto();
+        Map<String, Long> silent = Followers.silentMillis(division);
+        Map<String, Long> committed = Followers.committed(division);
         boolean leads = division.getInfo().isLeader();
         long own = Math.max(-1, division.getRaftLog().getNextIndex() - 1);
         Optional<String> leader = leader();
         for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
-            String node = Identity.nodeName(peer.getId().toString());
-            if (peer.getId().equals(server.getId())) {
-                members.add(new GroupStatus.Member(node, address(peer), leads, own, 0));
-                continue;
-            }
-            long silent = role.getLeaderInfo().getFollowerInfoList().stream()
-                    .filter(other -> other.getId().getId().toStringUtf8().equals(peer.getId().toString()))
-                    .mapToLong(ServerRpcProto::getLastRpcElapsedTimeMs).findFirst().orElse(0);
-            long index = division.getCommitInfos().stream()
-                    .filter(info -> info.getServer().getId().toStringUtf8().equals(peer.getId().toString()))
-                    .mapToLong(info -> info.getCommitIndex()).findFirst().orElse(-1);
-            members.add(new GroupStatus.Member(node, address(peer), leader.filter(node::equals).isPresent(), index, silent));
+            String name = peer.getId().toString();
+            String node = Identity.nodeName(name);
+            long absent = Math.max(silent.getOrDefault(name, 0L), hungLogs.millis(name, ticker.nanos()));
+            members.add(peer.getId().equals(server.getId())
+                    ? new GroupStatus.Member(node, address(peer), leads, own, absent)
+                    : new GroupStatus.Member(node, address(peer), leader.filter(node::equals).isPresent(),
+                            committed.getOrDefault(name, -1L), absent));
         }
         return new GroupStatus(leader, leads, refusal().isEmpty(), division.getInfo().getCurrentTerm(),
                 division.getRaftLog().getLastCommittedIndex(), members);

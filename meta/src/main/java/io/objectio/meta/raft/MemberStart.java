@@ -186,6 +186,7 @@ final class MemberStart<R> {
             Proposer<R> proposer = new Proposer<>("meta-propose-" + config.node(), view::append, framing, answers, faults);
             proposer.start();
             guardWatch.soon();
+            guardThread.repeat(LeaderView.LOG_SIZE_CHECK, view::watchLogSize);
             watch(view, proposer);
             started = true;
             return new RunningMember<>(self, folder, guard, machine, server, view, membership, proposer);

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
@@ -201,8 +200,7 @@ final class Membership {
     private List<String> names() { return peers().stream().map(peer -> Identity.nodeName(peer.getId().toString())).sorted().toList(); }
 
     private boolean alive(RaftPeer peer) {
-        return peer.getId().equals(server.getId()) || division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-                .filter(other -> other.getId().getId().toStringUtf8().equals(peer.getId().toString()))
-                .mapToLong(ServerRpcProto::getLastRpcElapsedTimeMs).anyMatch(silent -> silent <= ALIVE.toMillis());
+        return peer.getId().equals(server.getId())
+                || Followers.silentMillis(division).getOrDefault(peer.getId().toString(), Long.MAX_VALUE) <= ALIVE.toMillis();
     }
 }

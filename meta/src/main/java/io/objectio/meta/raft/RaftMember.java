@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftMember<R> implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RaftMember.class);
+    private static final Duration PORT_FREE_AFTER = Duration.ofSeconds(8);
     private static final Duration TRANSFER = Duration.ofSeconds(5);
     private static final Duration SYNCED_WITHIN = Duration.ofSeconds(10);
 
@@ -267,7 +268,24 @@ public final class RaftMember<R> implements AutoCloseable {
             return;
         }
         running = Optional.empty();
-        RunningMember<R> member = now.get();
+        try (SystemScheduler timer = new SystemScheduler("meta-close-" + config.node())) {
+            timer.schedule(PORT_FREE_AFTER, () -> freePort(now.get()));
+            close(now.get());
+        }
+    }
+
+    /** A close hangs as long as the disk does. The member falls silent meanwhile, and its next life can listen in its place. */
+    private void freePort(RunningMember<R> member) {
+        log.warn("the metadata member is slow to close, and leaves its port node={} directory={}", config.node(), config.directory());
+        member.machine().closing();
+        try {
+            member.server().getServerRpc().close();
+        } catch (IOException e) {
+            log.warn("the port of the metadata member was not closed node={}", config.node(), e);
+        }
+    }
+
+    private void close(RunningMember<R> member) throws IOException {
         member.proposer().close();
         member.view().handLeadershipOver();
         watchThread.close();

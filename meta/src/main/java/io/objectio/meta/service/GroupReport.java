@@ -14,8 +14,6 @@ import java.util.function.Supplier;
 
 /** What {@code meta status} shows: the leader's word or, without one, what each member says of itself. Threads: any. */
 final class GroupReport {
-    /** A member that the leader has not heard of for so long is shown as down. */
-    static final long SILENT_MILLIS = 3_000;
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(1);
 
     private final Supplier<GroupStatus> group;
@@ -30,7 +28,7 @@ final class GroupReport {
     AdminResponse.MetaStatus own() {
         GroupStatus status = group.get();
         List<AdminResponse.Member> members = status.members().stream().map(member -> {
-            boolean healthy = member.silentMillis() <= SILENT_MILLIS;
+            boolean healthy = member.healthy();
             Optional<Long> behind = member.leader() ? Optional.empty() : Optional.of(Math.max(0, status.committed() - member.logIndex()));
             return new AdminResponse.Member(member.node(), member.leader(), healthy, member.logIndex(), behind,
                     healthy ? Optional.empty() : Optional.of(member.silentMillis()));

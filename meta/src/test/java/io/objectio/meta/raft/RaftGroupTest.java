@@ -1,6 +1,7 @@
 package io.objectio.meta.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.id.NodeId;
 import io.objectio.common.time.ManualTime;
@@ -51,6 +52,20 @@ class RaftGroupTest {
             answers.add(leader.put(prefix + i));
         }
         CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).get(20, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void goesOnWhileTheDiskOfItsLeaderHangs() throws Exception {
+        Members.Member first = leader();
+        CompletableFuture<Void> diskGoesOn = new CompletableFuture<>();
+        try {
+            var _ = first.stallSyncsUntil(diskGoesOn);
+            assertThatThrownBy(() -> first.putNow("not synced")).hasCauseInstanceOf(ProposalFailed.class);
+            Members.leader(members.stream().filter(member -> !member.equals(first)).toList()).putNow("without it");
+        } finally {
+            diskGoesOn.complete(null);
+        }
+        Members.await("it catches up", () -> first.state().commands().contains("without it"));
     }
 
     @Test

@@ -1,0 +1,38 @@
+package io.objectio.meta.raft;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.ratis.server.RaftServer;
+
+/** What Ratis knows of the other members, by their peer names; little, unless this one leads. Any thread. */
+final class Followers {
+    private Followers() {}
+
+    static Map<String, Long> silentMillis(RaftServer.Division division) {
+        Map<String, Long> silent = new LinkedHashMap<>();
+        division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()
+                .forEach(other -> silent.put(other.getId().getId().toStringUtf8(), other.getLastRpcElapsedTimeMs()));
+        return silent;
+    }
+
+    static Map<String, Long> committed(RaftServer.Division division) {
+        return division.getCommitInfos().stream()
+                .collect(Collectors.toMap(info -> info.getServer().getId().toStringUtf8(), info -> info.getCommitIndex(), Math::max));
+    }
+
+    /** The last index that each has on its disk. A commit proves that too, where the acknowledgement was lost. */
+    static Map<String, Long> synced(RaftServer.Division division) {
+        // Ratis gives names and indices apart, in the same order unless the members change in between.
+        List<String> peers = List.copyOf(silentMillis(division).keySet());
+        long[] matched = division.getInfo().getFollowerMatchIndices();
+        if (matched == null || matched.length != peers.size()) {
+            return Map.of();
+        }
+        Map<String, Long> committed = committed(division);
+        return IntStream.range(0, matched.length).boxed()
+                .collect(Collectors.toMap(peers::get, i -> Math.max(matched[i], committed.getOrDefault(peers.get(i), -1L))));
+    }
+}
