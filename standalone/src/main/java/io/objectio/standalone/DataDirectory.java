@@ -58,8 +58,8 @@ final class DataDirectory implements OsdNode.PathKeeper, AutoCloseable {
         }
     }
 
-    /** Beside a copy of the metadata: without it a store whose whole directory is lost would not know its disks. */
-    synchronized void copyTo(Path copy) throws IOException {
+    /** Beside a copy of the metadata: without it a store whose whole directory is lost would not know its disks. One thread for each copy, as it may hang. */
+    void copyTo(Path copy) throws IOException {
         StoreFile known = known();
         if (!StoreFile.read(copy, data).equals(Optional.of(known))) {
             known.write(copy, data);
@@ -76,7 +76,7 @@ final class DataDirectory implements OsdNode.PathKeeper, AutoCloseable {
     @Override
     public synchronized void removed(OsdId osd, Path path) throws IOException { known().without(path).write(data); }
 
-    private StoreFile known() throws IOException {
+    private synchronized StoreFile known() throws IOException {
         return StoreFile.read(data).orElseThrow(() -> new IOException(StoreFile.in(data) + " is gone"));
     }
 

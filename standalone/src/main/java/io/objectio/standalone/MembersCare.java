@@ -19,8 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,7 +83,7 @@ final class MembersCare implements AutoCloseable {
     private void look(MetadataMember member) {
         if (member.isWell()) {
             lastRunning.put(member.node(), ticker.nanos());
-            if (hasToMove(member) && canSpareOne()) {
+            if (hasToMove(member) && canSpare(member)) {
                 leaving.remove(member.node());
                 busy.put(member.node(), threads.submit(() -> leave(member)));
             }
@@ -92,8 +95,13 @@ final class MembersCare implements AutoCloseable {
         }
     }
 
-    private boolean canSpareOne() {
-        return !closing && busy.values().stream().allMatch(Future::isDone) && group.all().stream().allMatch(MetadataMember::isWell);
+    /** One at a time: one that is of no use anyway, or any while all are well. */
+    private boolean canSpare(MetadataMember member) {
+        if (closing || !busy.values().stream().allMatch(Future::isDone) || !group.all().stream().allMatch(MetadataMember::isWell)) {
+            return false;
+        }
+        Set<String> healthy = group.anyRunning().map(MetaNode::healthyMembers).orElse(Set.of());
+        return healthy.contains(member.node().name()) ? healthy.size() == group.all().size() : healthy.size() * 2 > group.all().size();
     }
 
     private boolean hasToMove(MetadataMember member) {
@@ -111,7 +119,20 @@ final class MembersCare implements AutoCloseable {
         if (!useless.containsAll(free(staying(), takenBeside(member)))) {
             log.info("metadata member leaves a disk that is going out of service node={} folder={}", member.node(), member.folder());
             refused.add(member.node());
-            member.stop();
+            stop(member);
+        }
+    }
+
+    /** On a disk that hangs it ends when that does, and keeps its folder locked until then. */
+    private void stop(MetadataMember member) {
+        try {
+            threads.submit(member.detach()).get(REPLACE_AFTER.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            log.warn("metadata member has not stopped, and is left behind node={} folder={} cause={}", member.node(), member.folder(),
+                    e.toString());
+            useless.add(member.folder());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -126,7 +147,7 @@ final class MembersCare implements AutoCloseable {
         if (member.running().isPresent()) {
             log.warn("metadata member stopped node={} folder={} cause={}", member.node(), member.folder(),
                     faulty ? "it failed" : "its folder is gone or is another one");
-            member.stop();
+            stop(member);
         }
         if (majority && faulty) {
             refused.add(member.node());

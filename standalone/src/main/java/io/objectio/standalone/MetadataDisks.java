@@ -1,22 +1,23 @@
 package io.objectio.standalone;
 
-import java.util.stream.Collectors;
+import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DiskState;
+import io.objectio.common.id.NodeId;
+import io.objectio.common.id.OsdId;
+import io.objectio.meta.MetaNode;
+import io.objectio.osd.OsdNode;
+import io.objectio.osd.disk.SuperblockStore;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.concurrent.ConcurrentHashMap;
-import io.objectio.common.cluster.DiskRow;
-import java.util.Optional;
-import io.objectio.meta.MetaNode;
-import java.util.Set;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import io.objectio.common.id.NodeId;
-import io.objectio.osd.disk.SuperblockStore;
-import io.objectio.common.id.OsdId;
-import java.nio.file.Path;
-import io.objectio.osd.OsdNode;
-import io.objectio.common.cluster.DiskState;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Collectors;
+
 /** The disks on which members and copies of the metadata may lie: those of this start, as operators add and remove them. Any thread. */
 final class MetadataDisks implements OsdNode.PathKeeper {
     private final OsdNode.PathKeeper keeper;
@@ -56,11 +57,9 @@ final class MetadataDisks implements OsdNode.PathKeeper {
         return Files.exists(disk.resolve(SuperblockStore.FILE_A));
     }
 
-    /** A member runs in that folder until the answer is closed. */
-    AutoCloseable occupy(Path folder, NodeId member) {
-        membersByFolder.put(folder, member);
-        return () -> membersByFolder.remove(folder, member);
-    }
+    void runsIn(NodeId member, Path folder) { membersByFolder.put(folder, member); }
+
+    void stopped(NodeId member) { membersByFolder.values().remove(member); }
 
     /** Why the disk must not be removed yet, for people. */
     Optional<String> needed(DiskRow disk) {

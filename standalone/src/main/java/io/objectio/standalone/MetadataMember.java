@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,11 +49,12 @@ final class MetadataMember {
     private final NodeId node;
     private final int raftPort;
     private final Surroundings around;
-    private final FaultHandler faults;
+    private final Optional<FaultHandler> faults;
     private final Runnable onFault;
     private volatile Path folder;
     private volatile Optional<Running> running = Optional.empty();
-    private volatile boolean faulty;
+    /** One for each start: what was left behind on a hung disk may fail much later. */
+    private volatile AtomicBoolean faulty = new AtomicBoolean();
 
     /** The only one: a fault ends the process, as the names are out of reach with it. */
     static MetadataMember alone(NodeId node, int raftPort, Path folder, Surroundings around) {
@@ -70,13 +72,15 @@ final class MetadataMember {
         this.folder = folder;
         this.around = around;
         this.onFault = onFault;
-        this.faults = faults == null ? this::fault : faults;
+        this.faults = Optional.ofNullable(faults);
     }
 
-    private void fault(String what, Throwable cause) {
-        log.error("a metadata member has failed and is going to be stopped node={} folder={} cause={}", node, folder, what, cause);
-        faulty = true;
-        onFault.run();
+    private FaultHandler noting(AtomicBoolean failed, Path where) {
+        return (what, cause) -> {
+            log.error("a metadata member has failed and is going to be stopped node={} folder={} cause={}", node, where, what, cause);
+            failed.set(true);
+            onFault.run();
+        };
     }
 
     NodeId node() { return node; }
@@ -90,7 +94,7 @@ final class MetadataMember {
 
     /** Has it failed since it was started, or is this life of it none of the group's? */
     boolean isFaulty() {
-        return faulty || running().filter(made -> !made.isMember() || made.isRemoved()).isPresent();
+        return faulty.get() || running().filter(made -> !made.isMember() || made.isRemoved()).isPresent();
     }
 
     /** Not where another disk has taken the path: the member would go on among that one's files. */
@@ -114,20 +118,20 @@ final class MetadataMember {
     MetaNode start(MetaConfig config) throws StartRefused, IOException, InterruptedException {
         Resources resources = new Resources();
         boolean started = false;
-        faulty = false;
+        faulty = new AtomicBoolean();
         folder = config.directory();
         try {
-            resources.add("folder of " + node, around.disks().occupy(folder, node));
             Rpc rpc = resources.add("rpc of " + node, around.rpc(node));
             MetaNode made = new MetaNode(config,
-                    new MetaService.Surroundings(rpc, around.clock(), around.ticker(), around.scheduler(), around.random(), faults,
-                            around.disks()::needed));
+                    new MetaService.Surroundings(rpc, around.clock(), around.ticker(), around.scheduler(), around.random(),
+                            faults.orElse(noting(faulty, folder)), around.disks()::needed));
             made.start();
             resources.add("metadata node", made);
             ExecutorService executor = resources.add(node + " executor",
                     UsualPriority.singleThread(node + "-rpc"));
             resources.add(node + " server", around.network().serve(node.name(), made.handler(), executor, MAX_CONCURRENT));
             running = Optional.of(new Running(made, resources, folderKey()));
+            around.disks().runsIn(node, folder);
             started = true;
             return made;
         } finally {
@@ -137,9 +141,11 @@ final class MetadataMember {
         }
     }
 
-    void stop() {
+    /** It does not count as running from here on. The answer closes it, and may hang with the disk. */
+    Runnable detach() {
         Optional<Running> now = running;
         running = Optional.empty();
-        now.ifPresent(member -> member.resources().close());
+        around.disks().stopped(node);
+        return () -> now.ifPresent(member -> member.resources().close());
     }
 }

@@ -1,6 +1,5 @@
 package io.objectio.standalone;
 
-import java.util.Comparator;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.MetaConfig;
@@ -12,9 +11,12 @@ import io.objectio.protocol.rpc.memory.MemoryNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +42,7 @@ final class MetadataMembers implements AutoCloseable {
     private final Maker maker;
     private final List<MetadataMember> members;
     private final MembersCare care;
+    private final Map<Path, Object> storeFileLocks = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors
             .newThreadPerTaskExecutor(Thread.ofPlatform().name("metadata-member-", 0).daemon().factory());
 
@@ -103,14 +106,18 @@ final class MetadataMembers implements AutoCloseable {
                 "the metadata service to be ready");
     }
 
-    /** Remembers the store beside each member, for the case that DIR is lost. */
+    /** Remembers the store beside each member, for the case that DIR is lost. Waits for no disk. */
     void keepStoreFiles() {
-        members.stream().filter(member -> !alone() && member.running().isPresent()).forEach(this::keepStoreFile);
+        members.stream().filter(member -> !alone() && member.running().isPresent())
+                .forEach(member -> threads.execute(() -> keepStoreFile(member)));
     }
 
     private void keepStoreFile(MetadataMember member) {
         try {
-            directory.copyTo(member.folder());
+            Path folder = member.folder();
+            synchronized (storeFileLocks.computeIfAbsent(folder, _ -> new Object())) {
+                directory.copyTo(folder);
+            }
         } catch (IOException e) {
             log.warn("the store file is not kept beside this metadata member folder={}", member.folder(), e);
         }
@@ -126,7 +133,7 @@ final class MetadataMembers implements AutoCloseable {
     @Override
     public void close() {
         care.close();
-        members.forEach(member -> threads.execute(member::stop));
+        members.forEach(member -> threads.execute(member.detach()));
         threads.shutdown();
         try {
             if (!threads.awaitTermination(STOP.toSeconds(), TimeUnit.SECONDS)) {

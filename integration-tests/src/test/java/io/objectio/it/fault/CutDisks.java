@@ -65,7 +65,7 @@ final class CutDisks implements AutoCloseable {
         if (!"root".equals(System.getProperty("user.name"))) {
             return Optional.of("only root may mount");
         }
-        for (String tool : List.of(kind.mkfs, "mount", "umount")) {
+        for (String tool : List.of(kind.mkfs, "mount", "umount", "fsfreeze")) {
             if (Arrays.stream(System.getenv("PATH").split(":")).noneMatch(place -> Files.isExecutable(Path.of(place, tool)))) {
                 return Optional.of(tool + " is not installed");
             }
@@ -127,6 +127,12 @@ final class CutDisks implements AutoCloseable {
     /** Only this one fails: every later call on it ends with EIO, as on a disk that was pulled. */
     void fail(int number) throws IOException {
         shutDown(root(number));
+    }
+
+    /** Only this one hangs: whoever writes to it waits in the kernel until the answer is closed. */
+    AutoCloseable hang(int number) throws IOException, InterruptedException {
+        run("fsfreeze", "--freeze", root(number).toString());
+        return () -> run("fsfreeze", "--unfreeze", root(number).toString());
     }
 
     /** Takes them away and brings them back, which replays their journals. Nothing may have files open in them. */

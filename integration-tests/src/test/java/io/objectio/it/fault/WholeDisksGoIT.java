@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.objectio.it.cluster.Clients;
 import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.cluster.StandaloneProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +78,38 @@ class WholeDisksGoIT {
             }
         }
         System.out.println("acknowledged requests: " + load.acknowledged() + ", keys: " + load.keys());
+    }
+
+    @Test
+    @DisplayName("S2, S73: the disk under the leader of the metadata hangs: writes go on, and its member is made anew on another disk")
+    void goesOnWhileTheDiskOfTheLeaderHangs() throws Exception {
+        Optional<String> obstacle = CutDisks.obstacle(CutDisks.FileSystem.EXT4, folder.resolve("trial"));
+        assumeTrue(obstacle.isEmpty(), () -> "no disk is made to hang: " + obstacle.orElseThrow());
+        RememberingLoad load = new RememberingLoad();
+        try (CutDisks disks = CutDisks.make(CutDisks.FileSystem.EXT4, Files.createDirectory(folder.resolve("disks")), DISKS, BYTES)) {
+            try (StandaloneProcess store = start(disks); S3Client client = Clients.aws(store)) {
+                client.createBucket(request -> request.bucket(RememberingLoad.BUCKET));
+                load.runUntil(client, 60, seed, store::text, () -> {});
+                String leader = OperatorCli.run(store, "meta", "status").out().lines().filter(line -> line.matches("meta\\d +Leader.*"))
+                        .findFirst().orElseThrow().split(" ", 2)[0];
+                try (AutoCloseable _ = disks.hang(diskOf(leader, disks))) {
+                    load.runUntil(client, 60, seed + 1, store::text, () -> {});
+                    await().atMost(Duration.ofMinutes(3))
+                            .untilAsserted(() -> assertThat(store.text()).contains("metadata member made anew node=" + leader));
+                    load.runUntil(client, 60, seed + 2, store::text, () -> {});
+                    load.verify(client, "seed " + seed + ", while it hangs", store::text);
+                }
+                load.runUntil(client, 60, seed + 3, store::text, () -> {});
+                assertThat(store.stop()).as(store.text()).isZero();
+            }
+            whole(disks, load, "seed " + seed + ", after it hung");
+        }
+    }
+
+    private int diskOf(String member, CutDisks disks) throws IOException {
+        String line = Files.readAllLines(folder.resolve("data/store")).stream().filter(one -> one.startsWith("member " + member))
+                .findFirst().orElseThrow();
+        return IntStream.range(0, DISKS).filter(i -> line.contains(disks.root(i) + "/")).findFirst().orElseThrow();
     }
 
     private static List<Integer> two(Random random) {
