@@ -5,7 +5,7 @@ import io.objectio.protocol.admin.AdminResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code meta status} (S39, S40); not healthy without a leader. */
+/** {@code meta status} (S39, S40); not healthy without a leader that can write. */
 public record MetaStatusView(AdminResponse.MetaStatus status) implements View {
     @Override
     public String schema() { return "meta.status/v1"; }
@@ -51,5 +51,8 @@ public record MetaStatusView(AdminResponse.MetaStatus status) implements View {
     }
 
     @Override
-    public ExitCode exitCode() { return status.leader().isPresent() ? ExitCode.OK : ExitCode.NOT_HEALTHY; }
+    public ExitCode exitCode() {
+        boolean stalled = status.members().stream().anyMatch(member -> member.leader() && !member.healthy());
+        return status.leader().isEmpty() || stalled ? ExitCode.NOT_HEALTHY : ExitCode.OK;
+    }
 }

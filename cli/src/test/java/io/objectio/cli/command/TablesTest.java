@@ -345,6 +345,19 @@ class TablesTest {
     }
 
     @Test
+    void aLeaderThatCannotWriteItsLogIsNotHealthy() {
+        AdminResponse.MetaStatus meta = new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5,
+                List.of(new AdminResponse.Member("meta1", true, false, 9, Optional.empty(), Optional.of(12_000L))));
+        console.store.answer(new AdminRequest.GetMetaStatus(), meta);
+        assertThat(console.ask("meta", "status")).isEqualTo(8);
+        assertThat(console.out).contains("meta1   Leader     Stalled");
+
+        status(new AdminResponse.ClusterStatus("0123", allUp(), eightDisks(DiskState.HEALTHY), meta, 16, 16, 0, 3, 1234, 1000,
+                List.of(1500L, 0L, 0L), 0, false, Optional.empty()));
+        assertThat(console.out).contains("RED", "meta1 leads and cannot write its log");
+    }
+
+    @Test
     void clusterStatusDoesNotAskToReplaceADiskThatIsBeingCompared() {
         status(cluster(allUp(), eightDisks(DiskState.FAILED).stream()
                 .map(disk -> new Disk(disk.id(), disk.osd(), disk.path(), disk.state(), disk.usedBytes(),
