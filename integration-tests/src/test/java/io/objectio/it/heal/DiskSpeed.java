@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * What this machine does without us: four files are read one after another in pieces, and as much as one of them is written and synced. It is as much as a
@@ -49,11 +48,6 @@ final class DiskSpeed {
 
     /** Of the disk, past the page cache, as most of what a rebuild reads is not in it. */
     Rates readFourWriteOne() throws IOException {
-        return readFourWriteOne(Double.POSITIVE_INFINITY, pieces);
-    }
-
-    /** The same evenly, with no more than so many bytes written in a second, and a sync after so many MiB. */
-    Rates readFourWriteOne(double bytesPerSecond, int mebibytesInASync) throws IOException {
         OpenOption direct = FileDiskIo.direct().orElseThrow();
         Path written = folder.resolve("write");
         long before = Ticker.system().nanos();
@@ -71,10 +65,7 @@ final class DiskSpeed {
                 if (done == BURST_PIECES) {
                     target.force(true);
                     burst = rate(done, before);
-                } else if (done % mebibytesInASync == 0) {
-                    target.force(false);
                 }
-                LockSupport.parkNanos(before + (long) (1e9 * done * PIECE / bytesPerSecond) - Ticker.system().nanos());
             }
             target.force(true);
             return new Rates(rate(pieces, before), burst);

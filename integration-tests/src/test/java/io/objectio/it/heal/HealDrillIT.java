@@ -40,7 +40,6 @@ class HealDrillIT {
     private static final List<String> DISKS = List.of("disk1", "disk2", "disk3");
     private static final String SLOW_DISK = "disk4";
     private static final long SLOW_SECONDS = 100;
-    private static final List<Integer> MEBIBYTES_IN_A_SYNC = List.of(1, 2, 8);
 
     private final int small = Integer.getInteger("objectio.drill.small", 50_000);
     private final int large = Integer.getInteger("objectio.drill.large", 500);
@@ -104,7 +103,6 @@ class HealDrillIT {
                     // The next loss is of a disk that has everything, beside one that came back and was swept.
                     Files.move(store.data().resolve(disk + ".gone"), store.data().resolve(disk));
                 }
-                withoutARebuild(store, speed, before.sustained() / 2, probe, quiet);
                 rest(store);
                 healSlowly(store, bytesOfADisk);
             }
@@ -136,20 +134,6 @@ class HealDrillIT {
         say("rebuilt", "%.1f MiB/s over all, %.2f of the %.0f that the machine reads and writes in sequence (promised: 0.5)"
                 .formatted(rate / (1 << 20), rate / machine.sustained(), machine.sustained() / (1 << 20)));
         say("beside the machine's first 128 MiB", "%.2f of %.0f".formatted(rate / machine.burst(), machine.burst() / (1 << 20)));
-    }
-
-    /** What the device alone does to a client at the promised rate: one thread reads and writes, computes nothing and gives way to nobody. */
-    private static void withoutARebuild(StandaloneProcess store, DiskSpeed speed, double bytesPerSecond, LatencyProbe probe, double quiet)
-            throws Exception {
-        System.out.println("-- nothing is lost: plain files are read and written at half of the machine's rate");
-        for (int mebibytes : MEBIBYTES_IN_A_SYNC) {
-            rest(store);
-            double _ = probe.p99();
-            double rate = speed.readFourWriteOne(bytesPerSecond, mebibytes).sustained();
-            double during = probe.p99();
-            say("a sync for " + mebibytes + " MiB", "%.0f MiB/s of %.0f, GET p99 %.1f ms, %.1f times the quiet one"
-                    .formatted(rate / (1 << 20), bytesPerSecond / (1 << 20), during, during / quiet));
-        }
     }
 
     /** Says its figures; bytes made in a second, from the first shard to the last. */
