@@ -4,7 +4,6 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
-import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
 import java.util.ArrayList;
@@ -27,16 +26,15 @@ public final class RebalancePlanner {
     private static final double EVEN_ENOUGH = 0.1;
     private static final int MAX_MOVES = 2_000;
 
-    private final ClusterMap map;
     private final ToLongFunction<PgId> shardBytes;
     private final Map<PgId, PgRow> groups = new LinkedHashMap<>();
     private final Map<DiskId, Long> bytes = new HashMap<>();
     private final List<DiskRow> disks;
-    private final Map<CodingScheme, SpreadBound> bounds = new HashMap<>();
+    private final SpreadBounds bounds;
     private final List<SlotMove> moves = new ArrayList<>();
 
     private RebalancePlanner(ClusterMap map, ToLongFunction<PgId> shardBytes) {
-        this.map = map;
+        this.bounds = new SpreadBounds(map);
         this.shardBytes = shardBytes;
         this.disks = map.disks().stream().filter(disk -> map.writable(disk.id()) && disk.capacityBytes() > 0).toList();
         map.pgs().forEach(pg -> groups.put(pg.id(), pg));
@@ -104,10 +102,7 @@ public final class RebalancePlanner {
         return best;
     }
 
-    private boolean allowed(PgRow pg, int slot, DiskRow to) {
-        return bounds.computeIfAbsent(pg.scheme(), scheme -> TargetPlanner.bound(map, scheme)).allows(TargetPlanner.others(map, pg, slot),
-                to);
-    }
+    private boolean allowed(PgRow pg, int slot, DiskRow to) { return !bounds.misplaced(pg, slot, to.id()); }
 
     private void take(SlotMove move) {
         moves.add(move);

@@ -82,14 +82,6 @@ public final class TargetPlanner {
         return others;
     }
 
-    /**
-     * Is a shard of the slot misplaced on that disk: are there so many others in its domain that the loss of it could not be survived, though the
-     * disks allow better?
-     */
-    public static boolean misplaced(ClusterMap map, PgRow pg, int slot, DiskId on) {
-        return map.disk(on).filter(disk -> !bound(map, pg.scheme()).allows(others(map, pg, slot), disk)).isPresent();
-    }
-
     /** What the disks allow that stay: those that are given up or drained are on their way out. */
     public static SpreadBound bound(ClusterMap map, CodingScheme scheme) {
         return SpreadBound.of(map.disks().stream().filter(disk -> disk.state() != DiskState.FAILED && disk.state() != DiskState.DRAINING)

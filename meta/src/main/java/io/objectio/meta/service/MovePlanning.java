@@ -10,6 +10,7 @@ import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.PgId;
 import io.objectio.common.placement.SlotMove;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.common.placement.TargetPlanner;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.GroupLoss;
@@ -122,12 +123,13 @@ final class MovePlanning {
         if (!commands.isEmpty() || room <= 0 || wellPlaced.filter(map.epoch()::equals).isPresent()) {
             return commands;
         }
+        SpreadBounds bounds = new SpreadBounds(map);
         for (PgRow pg : map.pgs()) {
             boolean empty = losses.apply(pg).stream().allMatch(loss -> loss.pairs() == 0 && loss.garbage() == 0);
             for (int index = 0; index < pg.slots().size() && commands.size() < room && !pg.moving(); index++) {
                 DiskId at = pg.slots().get(index).current();
                 if (map.there(at)) {
-                    Optional<DiskId> target = TargetPlanner.misplaced(map, pg, index, at)
+                    Optional<DiskId> target = bounds.misplaced(pg, index, at)
                             ? TargetPlanner.target(map, pg, index, load)
                             : empty ? TargetPlanner.furtherApart(map, pg, index, load) : Optional.empty();
                     if (target.isPresent()) {
@@ -167,7 +169,7 @@ final class MovePlanning {
                     return Optional.of(new Command.EndMove(group.id(), index, slot.current(), before, group.epoch()));
                 }
                 if (isHealthy(map, before) && !wanted.contains(new SlotMove(group.id(), index, before, slot.current()))
-                        && !TargetPlanner.misplaced(map, group, index, before)) {
+                        && !new SpreadBounds(map).misplaced(group, index, before)) {
                     return Optional.of(new Command.CancelMove(group.id(), index, slot.current(), before, group.epoch()));
                 }
             }

@@ -5,9 +5,8 @@ import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.config.ByteRate;
-import io.objectio.common.id.CodingScheme;
 import io.objectio.common.placement.SpreadBound;
-import io.objectio.common.placement.TargetPlanner;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RepairSettings;
 import io.objectio.meta.state.Counts;
@@ -28,9 +27,7 @@ import io.objectio.protocol.meta.RepairTask.CheckedBlob;
 import io.objectio.protocol.rpc.Message;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -96,11 +93,11 @@ final class RepairAdmin {
 
     /** Shards on other disks than their group says, and those of which a failure domain holds more than could be spared. */
     private static long misplaced(MetaReader reader, ClusterMap map, Counts counts) {
-        Map<CodingScheme, SpreadBound> bounds = new HashMap<>();
+        SpreadBounds bounds = new SpreadBounds(map);
         long misplaced = 0;
         for (PgRow pg : map.pgs()) {
             List<DiskRow> disks = pg.slots().stream().flatMap(slot -> map.disk(slot.current()).stream()).toList();
-            SpreadBound bound = bounds.computeIfAbsent(pg.scheme(), scheme -> TargetPlanner.bound(map, scheme));
+            SpreadBound bound = bounds.of(pg.scheme());
             misplaced += reader.losses(map, pg).stream().mapToLong(loss -> loss.elsewhere() * loss.pairs()).sum();
             misplaced += bound.excess(disks) * Optional.ofNullable(counts.groups().get(pg.id())).map(Counts.Load::blobs).orElse(0L);
         }

@@ -1,0 +1,76 @@
+package io.objectio.meta.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.FailureDomain;
+import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.cluster.OsdState;
+import io.objectio.common.cluster.PgRow;
+import io.objectio.common.cluster.Slot;
+import io.objectio.common.id.ClusterId;
+import io.objectio.common.id.CodingScheme;
+import io.objectio.common.id.DiskId;
+import io.objectio.common.id.Epoch;
+import io.objectio.common.id.Incarnation;
+import io.objectio.common.id.OsdId;
+import io.objectio.common.id.PgId;
+import io.objectio.common.placement.TargetPlanner;
+import io.objectio.meta.command.Command;
+import io.objectio.meta.state.GroupLoss;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Twenty hosts of twelve disks, with as many groups as fill disks of 4 TiB. */
+class LargeMapPlanningTest {
+    private static final int HOSTS = 20;
+    private static final int DISKS = 12 * HOSTS;
+    private static final int GROUPS = 2_500;
+    private static final Duration WAIT = Duration.ofSeconds(1);
+
+    private final MovePlanning planning = new MovePlanning(WAIT, WAIT, WAIT);
+
+    private static OsdId osd(int host) { return new OsdId("osd" + host); }
+
+    private static DiskRow disk(int number) {
+        return new DiskRow(new DiskId(7, number), osd(number % HOSTS), "/disk" + number, Incarnation.of(1, 1),
+                number == 0 ? DiskState.AWAY : DiskState.HEALTHY, 4L << 40, FailureDomain.ofHost("host" + number % HOSTS));
+    }
+
+    private static PgRow group(int number) {
+        return new PgRow(new PgId(0, 1, number), CodingScheme.RS_4_2, Epoch.of(1, 1),
+                IntStream.range(number, number + 6).mapToObj(at -> Slot.of(new DiskId(7, at % DISKS))).toList());
+    }
+
+    private List<Command> plan(ClusterMap map, Duration now) {
+        return planning.plan(map, _ -> List.of(new GroupLoss(1, 0, 0, 10, 0)), (_, _) -> false, Set.of(), now.toNanos());
+    }
+
+    @Test
+    @DisplayName("S13: the leader's look at a new map, behind which a repair waits, does not go through all disks for each slot")
+    void repairIsNotHeldUpByTheSearchForBetterPlaces() {
+        ClusterMap map = new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9),
+                IntStream.range(0, HOSTS).mapToObj(host -> new OsdRow(osd(host), "host" + host, OsdState.UP)).toList(),
+                IntStream.range(0, DISKS).mapToObj(LargeMapPlanningTest::disk).toList(),
+                IntStream.rangeClosed(1, GROUPS).mapToObj(LargeMapPlanningTest::group).toList());
+        long boundOfEachGroup = processorNanos(() -> map.pgs().forEach(pg -> TargetPlanner.bound(map, pg.scheme())));
+
+        long look = processorNanos(() -> assertThat(plan(map, Duration.ZERO)).as("the disk is waited for").isEmpty());
+
+        assertThat(look).as("a bound for each slot would be six").isLessThan(2 * boundOfEachGroup);
+        assertThat(plan(map, WAIT)).isNotEmpty().hasOnlyElementsOfType(Command.BeginMove.class);
+    }
+
+    private static long processorNanos(Runnable work) {
+        long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        work.run();
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before;
+    }
+}
