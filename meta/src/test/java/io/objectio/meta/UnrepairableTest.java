@@ -3,6 +3,8 @@ package io.objectio.meta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
@@ -14,6 +16,7 @@ import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.Repair;
 import io.objectio.protocol.admin.AdminResponse.RepairState;
+import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -137,6 +140,26 @@ class UnrepairableTest {
                 assertThat(reason(store)).startsWith("1 objects have too few shards").endsWith("3 sources");
             });
             assertThat(status(store).queue()).isZero();
+        }
+    }
+
+    @Test
+    @DisplayName("S30: shards that wait on a stand-in are no repair that has failed")
+    void statusTellsOfStandIns() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            PgRow pg = store.group();
+            BlobId blob = store.putObject(store.createBucket(1, "photos"), "whole", 2);
+            DiskId standIn = new DiskId(2, 0);
+            store.submit(new Mutation.RegisterOsd(new OsdId("osd2"), "local:osd2", FailureDomain.ofHost("h"),
+                    List.of(new DiskReport(standIn, "/other", Incarnation.of(1, 1), DiskState.HEALTHY, 1L << 40, 0, 1L << 40, 0, 0, ""))));
+            store.lose(blob, 3);
+            store.submit(new Mutation.ShardPlaced(new ShardId(pg.id(), blob, 3), standIn, Incarnation.of(1, 1), 100));
+
+            await().untilAsserted(() -> {
+                lease(store, List.of(), lease(store, List.of(), List.of()).stream()
+                        .map(task -> new RepairReport.Ended(task.lease(), false, "no room", List.of())).toList());
+                assertThat(reason(store)).startsWith("no shard is missing").endsWith("no room");
+            });
         }
     }
 

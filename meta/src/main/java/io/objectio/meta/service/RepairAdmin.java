@@ -135,7 +135,7 @@ final class RepairAdmin {
         }
         boolean allWait = view.candidates().stream().allMatch(candidate -> view.waiting().containsKey(candidate.work()));
         if (allWait) {
-            return (waiting > 0 ? noDisk(map, waiting) + "; of the rest " : "") + whatFailed(counts)
+            return (waiting > 0 ? noDisk(map, waiting) + "; of the rest " : "") + whatFailed(counts, view)
                     + view.waiting().values().iterator().next();
         }
         String limit = settings.bytesPerSecond() > 0 ? "limited by an operator to " + new ByteRate(settings.bytesPerSecond()) + "; " : "";
@@ -143,7 +143,12 @@ final class RepairAdmin {
     }
 
     /** Objects that have too few shards are in no queue, and are tried all the same. */
-    private static String whatFailed(Counts counts) {
+    private static String whatFailed(Counts counts, RepairDesk.View view) {
+        boolean onlyStandIns = view.candidates().stream()
+                .allMatch(candidate -> candidate.work() instanceof RepairOrder.Work.Exceptions(var _, int gone) && gone == 0);
+        if (onlyStandIns && RepairDesk.queue(counts) == 0 && counts.lost() == 0) {
+            return "no shard is missing; some wait on stand-ins until their own disks take them: ";
+        }
         return RepairDesk.queue(counts) == 0 && counts.lost() > 0
                 ? counts.lost() + " objects have too few shards (`objectio-cli repair lost` names them) and are tried again at growing"
                         + " intervals, at once when a disk is back; the last try: "
