@@ -46,6 +46,7 @@ final class CompactionRunner {
     private final ShardLog shardLog;
     private final DiskHealth health;
     private final WorkPool pool;
+    private final RightOfWay way;
     private final CompactionPace pace;
     private final AtomicBoolean busy = new AtomicBoolean();
     private final AtomicLong deletedRows = new AtomicLong();
@@ -61,11 +62,13 @@ final class CompactionRunner {
     /** The last look at a disk that nobody writes to found nothing to do. */
     private volatile boolean atRest;
 
-    CompactionRunner(String disk, ShardLog shardLog, DiskHealth health, WorkPool pool, long bytesPerSecond, Ticker ticker) {
+    CompactionRunner(String disk, ShardLog shardLog, DiskHealth health, WorkPool pool, RightOfWay way, long bytesPerSecond,
+            Ticker ticker) {
         this.disk = disk;
         this.shardLog = shardLog;
         this.health = health;
         this.pool = pool;
+        this.way = way;
         this.pace = new CompactionPace(bytesPerSecond, ticker.nanos(), () -> health.state().takesDeletes());
     }
 
@@ -103,7 +106,7 @@ final class CompactionRunner {
             forgetMended();
             Optional<Long> segment = CompactionChoice.choose(figures(), passedOver);
             if (segment.isPresent()) {
-                compact(segment.get(), pace);
+                compact(segment.get(), this::awaitTurn);
             } else if (idle && deletedRows.get() >= INDEX_ROWS) {
                 deletedRows.set(0);
                 shardLog.table().reclaim();
@@ -119,6 +122,11 @@ final class CompactionRunner {
         } finally {
             busy.set(false);
         }
+    }
+
+    private boolean awaitTurn(int bytes) {
+        way.beforeCompaction(bytes);
+        return pace.await(bytes);
     }
 
     private void forgetMended() throws IndexException {

@@ -47,7 +47,7 @@ final class LogDiskStore implements DiskStore {
         this.inDoubt = replayStatus.doubt().isPresent();
         this.gate = new StoreGate(parts.health());
         this.compaction = new CompactionRunner(identity.disk().toString(), parts.log(), parts.health(), parts.compaction(),
-                config.compactionBytesPerSecond(), parts.ticker());
+                parts.way(), config.compactionBytesPerSecond(), parts.ticker());
         this.cached = new CachedShards(parts.ticker());
         ShardReader reader = new ShardReader(parts, config.maxCachedHeads(), this::present, cached);
         this.reads = new ShardReads(parts, gate, reader,

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0018).
  *
  * <pre>
- * a read for repair, where                   does
+ * a read or write for repair, where          does
  * no client has read for two seconds         go at once
  * 8 MiB of repair are under way              wait for some of it to end; what is slow or hangs counts for a tenth of a second
  * a client reads, or processors are short    wait, for at most 10 ms a MiB
@@ -78,7 +78,7 @@ final class RightOfWay {
     }
 
     /**
-     * Writes a piece of a rebuilt shard on this thread. Beside clients it waits for room as a read does and is synced before it leaves: else the next flush
+     * Writes a piece of a rebuilt shard on this thread. Beside clients it waits as a read does and is synced before it leaves: else the next flush
      * of the device, whoever asks for it, would take as long as all such pieces together.
      *
      * @return whether the file was synced after the piece
@@ -89,9 +89,17 @@ final class RightOfWay {
             return false;
         }
         try (RepairRoom.Turn _ = room.enter(WRITE_WEIGHT * piece.remaining())) {
+            giveWay(piece.remaining() * PATIENCE_NANOS_PER_BYTE);
             file.write(piece, offset);
             file.sync();
             return true;
+        }
+    }
+
+    /** Before compaction moves so many bytes. It takes no room: its own pace is far below what a device can do. */
+    void beforeCompaction(int bytes) {
+        if (!noClients()) {
+            giveWay(bytes * PATIENCE_NANOS_PER_BYTE);
         }
     }
 

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.objectio.osd.disk.DiskFile;
+import io.objectio.osd.disk.DiskIo;
+import io.objectio.osd.disk.DiskIoException;
+import io.objectio.osd.disk.FaultyDisk;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,6 +121,31 @@ class RightOfWayTest {
         assertThat(millisWaited(MIB)).isBetween(9.0, 11.0);
         assertThat(millisWaited(MIB / 4)).isBetween(2.0, 3.0);
         assertThat(millisWaited(4096)).isZero();
+    }
+
+    @Test
+    @DisplayName("D7: compaction gives way to clients as repair does, and only to them")
+    void compactionWaitsForClients() {
+        processorsFreeAt = 4 * MILLI;
+        way.beforeCompaction(MIB);
+        assertThat(now).hasValue(0);
+
+        clientHasRead();
+        way.beforeCompaction(MIB);
+        assertThat(now).hasValue(4 * MILLI);
+    }
+
+    @Test
+    void rebuiltPieceIsWrittenWhenAClientsReadHasEnded() throws DiskIoException {
+        try (DiskFile file = new FaultyDisk().open(Path.of("/shard"), DiskIo.Mode.CREATE_LARGE)) {
+            CompletableFuture<String> read = way.ofClient(new CompletableFuture<>());
+            afterPause = () -> read.complete("");
+
+            assertThat(way.writeForRepair(file, ByteBuffer.allocateDirect(MIB), 0)).as("synced").isTrue();
+
+            assertThat(pauses).hasValue(1);
+            assertThat(file.length()).isEqualTo(MIB);
+        }
     }
 
     @Test
