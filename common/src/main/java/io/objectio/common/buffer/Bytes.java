@@ -1,5 +1,6 @@
 package io.objectio.common.buffer;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -12,6 +13,13 @@ public final class Bytes implements Comparable<Bytes> {
     private Bytes(byte[] bytes) { this.bytes = bytes; }
 
     public static Bytes of(byte[] bytes) { return bytes.length == 0 ? EMPTY : new Bytes(bytes.clone()); }
+
+    /** A copy of so many bytes from that index on; the buffer is not moved. */
+    public static Bytes of(ByteBuffer buffer, int at, int length) {
+        byte[] bytes = new byte[length];
+        buffer.get(at, bytes);
+        return new Bytes(bytes);
+    }
 
     public static Bytes empty() { return EMPTY; }
 

@@ -40,9 +40,9 @@ final class SourceReads {
         }
     }
 
-    /** How far a source was read, and the CRC of that. */
+    /** How far a source was read, and the CRCs that came with each piece of that. They are summed up only when somebody is to blame. */
     private static final class Read {
-        private final CrcSum crc = new CrcSum();
+        private final List<CrcList> pieces = new ArrayList<>();
         private long bytes;
     }
 
@@ -146,7 +146,7 @@ final class SourceReads {
     boolean excludeWrongShards() {
         boolean found = false;
         for (Map.Entry<Place, Read> read : reads.entrySet()) {
-            int crc = read.getValue().crc.value();
+            int crc = crcOf(read.getKey(), read.getValue());
             int expected = blob.shardCrcs().get(read.getKey().index());
             if (read.getValue().bytes == shardLength && crc != expected) {
                 found = true;
@@ -154,6 +154,17 @@ final class SourceReads {
             }
         }
         return found;
+    }
+
+    private int crcOf(Place place, Read read) {
+        CrcSum crc = new CrcSum();
+        long offset = 0;
+        for (CrcList piece : read.pieces) {
+            int length = pieceLength(offset);
+            crc.add(blob.blob(), place.index(), offset, piece, length);
+            offset += length;
+        }
+        return crc.value();
     }
 
     private CompletableFuture<Message> call(Place place, long offset) {
@@ -213,7 +224,7 @@ final class SourceReads {
         }
         Read read = reads.computeIfAbsent(place, _ -> new Read());
         if (read.bytes == offset) {
-            read.crc.add(blob.blob(), place.index(), offset, crcs, length);
+            read.pieces.add(crcs);
             read.bytes += length;
         }
         bytesRead += length;

@@ -146,8 +146,7 @@ public final class SegmentReader {
         for (int i = 0; i < crcs.length; i++) {
             crcs[i] = bytes.getInt(RecordHeader.BYTES + 4 * i);
         }
-        byte[] manifest = new byte[header.manifestLength()];
-        bytes.get(RecordHeader.BYTES + 4 * crcs.length, manifest);
-        return new Result.Good(new Head(header, CrcList.of(crcs), Bytes.of(manifest)));
+        Bytes manifest = Bytes.of(bytes, RecordHeader.BYTES + 4 * crcs.length, header.manifestLength());
+        return new Result.Good(new Head(header, CrcList.of(crcs), manifest));
     }
 }
