@@ -396,6 +396,7 @@ class DiskOrdersTest {
             assertThat(fault(node, first, DiskFault.HANG, 90_000)).matches(DiskControlled::done);
             passUntil(() -> state(node, 0) == DiskState.FAILED);
             assertThat(node.disks().getFirst().cause()).contains("hangs for more than 30 s");
+            passUntil(() -> meta.lastReport(first).filter(report -> report.errorText().equals("I/O timeout")).isPresent());
             assertThat(state(node, 1)).isEqualTo(DiskState.HEALTHY);
 
             passUntil(() -> meta.told(Mutation.DiskCompared.class).stream().anyMatch(one -> one.disk().equals(first)));

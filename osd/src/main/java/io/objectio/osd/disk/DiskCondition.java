@@ -37,6 +37,8 @@ public record DiskCondition(boolean failed, boolean away, boolean full, boolean 
         String cause) {
     static final Duration READ_ERROR_MEMORY = Duration.ofHours(1);
 
+    /** What the cause of a disk begins with whose call is past its deadline. */
+    public static final String HANGS = "an I/O hangs";
     /** What the cause of a disk ends with that waits for nothing but this. */
     public static final String COMPARING = "its inventory is being compared";
 

@@ -52,14 +52,19 @@ public final class DiskReports {
     /** What the tables of the manual show under ERRORS: a word or two; the whole cause is in the log. */
     private static String text(DiskState state, String cause) {
         return switch (state) {
-            case FAILED -> cause.startsWith(BY_ORDER)
-                    ? cause.substring(BY_ORDER.length())
-                    : cause.endsWith(DiskCondition.COMPARING) ? DiskReport.COMPARING : "I/O error";
-            case SUSPECT -> cause.endsWith(DiskCondition.COMPARING) ? DiskReport.COMPARING : cause.startsWith(SLOW) ? "slow" : "I/O error";
+            case FAILED -> cause.startsWith(BY_ORDER) ? cause.substring(BY_ORDER.length()) : illness(cause);
+            case SUSPECT -> illness(cause);
             case AWAY -> cause.startsWith(BY_ORDER) ? cause.substring(BY_ORDER.length()) : "not there";
             case FULL -> "full";
             case HEALTHY, DRAINING -> "";
         };
+    }
+
+    private static String illness(String cause) {
+        if (cause.endsWith(DiskCondition.COMPARING)) {
+            return DiskReport.COMPARING;
+        }
+        return cause.startsWith(SLOW) ? "slow" : cause.startsWith(DiskCondition.HANGS) ? "I/O timeout" : "I/O error";
     }
 
     /** The cluster's word for the disk's own. */

@@ -75,7 +75,7 @@ final class StoreUpkeep {
         if (oldest.isEmpty() || now - oldest.get() < config.failures().ioDeadline().toNanos()) {
             return;
         }
-        String why = "an I/O hangs for more than " + config.failures().ioDeadline().toSeconds() + " s";
+        String why = DiskCondition.HANGS + " for more than " + config.failures().ioDeadline().toSeconds() + " s";
         parts.health().report(DiskEvent.HUNG, why);
         parts.log().giveUp(why);
         parts.reads().giveUp(why);
