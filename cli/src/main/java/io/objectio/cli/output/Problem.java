@@ -8,6 +8,7 @@ import io.objectio.protocol.admin.AdminResponse.Disk;
 import io.objectio.protocol.admin.AdminResponse.Member;
 import io.objectio.protocol.admin.AdminResponse.Osd;
 import io.objectio.protocol.meta.DiskReport;
+import io.objectio.protocol.rpc.memory.MemoryNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ record Problem(boolean urgent, String what, String next) {
         List<Problem> problems = new ArrayList<>();
         lost(status).ifPresent(problems::add);
         writes(status).ifPresent(problems::add);
-        metadata(status.meta(), problems);
+        metadata(status.meta(), isStandalone(status), problems);
         status.osds().stream().filter(osd -> osd.state() == OsdState.DOWN).map(osd -> down(osd, status)).forEach(problems::add);
         status.disks().stream().filter(disk -> isUp(status, disk)).flatMap(disk -> disk(disk).stream()).forEach(problems::add);
         missing(status).ifPresent(problems::add);
@@ -63,7 +64,12 @@ record Problem(boolean urgent, String what, String next) {
                 "bring disks back that are away, or add one: objectio-cli osd disk-init, osd disk-add"));
     }
 
-    private static void metadata(AdminResponse.MetaStatus meta, List<Problem> problems) {
+    /** Its OSDs have no address outside its process. */
+    private static boolean isStandalone(ClusterStatus status) {
+        return status.osds().stream().anyMatch(osd -> osd.address().startsWith(MemoryNetwork.SCHEME));
+    }
+
+    private static void metadata(AdminResponse.MetaStatus meta, boolean standalone, List<Problem> problems) {
         if (meta.leader().isEmpty()) {
             problems.add(new Problem(true, "The metadata has no leader: nothing can be looked up or written.", "objectio-cli meta status"));
         }
@@ -80,10 +86,16 @@ record Problem(boolean urgent, String what, String next) {
                         + member.lastSeenMillis().map(millis -> ", last seen " + Units.largest(millis) + " ago").orElse("") + ": " + healthy
                         + " of " + members + " are left, and "
                         + (spare < 0 ? "nothing can be written." : (spare == 0 ? "none" : spare) + " of them may be lost."),
-                        "start it again (systemctl start objectio-meta@" + member.name() + ")"
-                                + "; if its disk hangs or is gone: docs/operations.md, Metadata nodes"));
+                        bringBack(member, standalone)));
             }
         }
+    }
+
+    private static String bringBack(Member member, boolean standalone) {
+        return standalone
+                ? "see whether its disk hangs or is gone: objectio-cli osd disk-status; the store makes the node anew on another disk by itself"
+                : "start it again (systemctl start objectio-meta@" + member.name()
+                        + "); if its disk hangs or is gone: docs/operations.md, Metadata nodes";
     }
 
     private static Problem down(Osd osd, ClusterStatus status) {

@@ -306,6 +306,13 @@ class TablesTest {
     }
 
     @Test
+    void clusterStatusOfStandaloneNamesNoUnitOfSystemd() {
+        AdminResponse.Osd inside = new AdminResponse.Osd(new OsdId("osd1"), "local:osd1", OsdState.UP, 8, Optional.of(1L), Optional.of(0L));
+        assertThat(status(cluster(List.of(inside), List.of(), false, List.of(1500L, 0L, 0L), 0))).isEqualTo(8);
+        assertThat(console.out).contains("meta3 is down", "makes the node anew on another disk").doesNotContain("systemctl");
+    }
+
+    @Test
     void clusterStatusOfAHealthyCluster() {
         assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 0))).isZero();
         assertThat(console.out).isEqualTo("""
