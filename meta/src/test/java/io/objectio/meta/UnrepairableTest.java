@@ -135,8 +135,7 @@ class UnrepairableTest {
             store.lose(store.putObject(store.createBucket(1, "photos"), "lost", 2), 3, 4, 5);
 
             await().untilAsserted(() -> {
-                lease(store, List.of(), lease(store, List.of(), List.of()).stream()
-                        .map(task -> new RepairReport.Ended(task.lease(), false, "3 sources", List.of())).toList());
+                failEachTask(store, "3 sources");
                 assertThat(reason(store)).startsWith("1 objects have too few shards").endsWith("3 sources");
             });
             assertThat(status(store).queue()).isZero();
@@ -156,8 +155,7 @@ class UnrepairableTest {
             store.submit(new Mutation.ShardPlaced(new ShardId(pg.id(), blob, 3), standIn, Incarnation.of(1, 1), 100));
 
             await().untilAsserted(() -> {
-                lease(store, List.of(), lease(store, List.of(), List.of()).stream()
-                        .map(task -> new RepairReport.Ended(task.lease(), false, "no room", List.of())).toList());
+                failEachTask(store, "no room");
                 assertThat(reason(store)).startsWith("no shard is missing").endsWith("no room");
             });
         }
@@ -312,6 +310,11 @@ class UnrepairableTest {
             lease(store, List.of(), List.of(ended(store.awaitTask("rm1", RepairTask.Check.class), shard, disk, "too few sources")));
         }
         await().untilAsserted(() -> assertThat(unrepairable(store, 100)).hasSize(shards.length));
+    }
+
+    private static void failEachTask(RepairFixture store, String cause) throws Exception {
+        lease(store, List.of(), lease(store, List.of(), List.of()).stream()
+                .map(task -> new RepairReport.Ended(task.lease(), false, cause, List.of())).toList());
     }
 
     private static String reason(RepairFixture store) throws Exception { return status(store).reason(); }
