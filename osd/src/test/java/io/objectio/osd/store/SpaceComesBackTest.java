@@ -9,6 +9,7 @@ import io.objectio.common.id.OsdId;
 import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
+import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskFormatter;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -60,8 +62,10 @@ class SpaceComesBackTest {
         assertThat(memory.inUse()).isZero();
     }
 
-    private DiskStore open() throws DiskRefused {
-        DiskStore store = new DiskStoreOpener(disk, indexes, Clock.system(), nanos::get, RandomSource.seeded(7), memory, new SpaceLedger())
+    private DiskStore open() throws DiskRefused { return open(nanos::get); }
+
+    private DiskStore open(Ticker ticker) throws DiskRefused {
+        DiskStore store = new DiskStoreOpener(disk, indexes, Clock.system(), ticker, RandomSource.seeded(7), memory, new SpaceLedger())
                 .open(ROOT, CLUSTER, CONFIG, (_, _, _) -> {});
         open.add(store);
         return store;
@@ -287,6 +291,25 @@ class SpaceComesBackTest {
         assertThat(store.segments()).extracting(SegmentFigures::segment).doesNotContain(first);
         assertReads(store, 0);
         assertReads(store, 1);
+    }
+
+    @Test
+    @DisplayName("D7: a compaction that begins by itself asks whether clients go first")
+    void asksForItsTurn() throws DiskRefused {
+        AtomicBoolean asked = new AtomicBoolean();
+        DiskStore store = open(() -> {
+            // The right of way looks at the time to know whether a client has read lately.
+            if (StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("beforeCompaction")))) {
+                asked.set(true);
+            }
+            return nanos.get();
+        });
+        put(store, 0, 300);
+        delete(store, LongStream.range(0, 300));
+
+        pass(store, 40);
+
+        assertThat(asked).isTrue();
     }
 
     @Test
