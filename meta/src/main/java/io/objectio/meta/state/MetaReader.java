@@ -206,7 +206,7 @@ public final class MetaReader implements AutoCloseable {
     /** An open session: whose (short name of the node), and since when in command time. */
     public record OpenSession(SessionId session, String owner, RpcPeer.Role role, Instant opened) {}
 
-    /** Tasks that a leader goes on with by ContinueTask(task, cursor). */
+    /** The next tasks that a leader goes on with by ContinueTask(task, cursor); none only if there is none. */
     public List<PendingTask> tasks(int limit) {
         return TaskCatalog.pending(view, limit);
     }

@@ -139,12 +139,19 @@ final class TaskCatalog {
         return RowFields.writer().i64(steps).optional(behind, FieldWriter::bytes).toArray();
     }
 
+    /**
+     * Those to go on with together; clients' commits wait behind all their steps. So they end with the first of left copies: a lost disk leaves one for each of its
+     * groups, and each step of it writes as many rows as a command may.
+     */
     static List<MetaReader.PendingTask> pending(Rows rows, int limit) {
         List<MetaReader.PendingTask> tasks = new ArrayList<>();
         byte[] end = Keys.start().u8(FIRST_INDEX_KIND).toArray();
         try (RowCursor cursor = rows.cursor(Family.TASKS, Keys.all(), end)) {
             for (; cursor.valid() && tasks.size() < limit; cursor.next()) {
                 tasks.add(new MetaReader.PendingTask(Bytes.of(cursor.key()), Bytes.of(cursor.value())));
+                if (KeyReader.at(cursor.key(), KeyReader.GROUP_BYTES).u8() == LEFT_COPIES) {
+                    break;
+                }
             }
         }
         return tasks;

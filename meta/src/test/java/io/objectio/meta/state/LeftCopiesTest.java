@@ -1,0 +1,50 @@
+package io.objectio.meta.state;
+
+import static io.objectio.meta.state.StateDriver.PG;
+import static io.objectio.meta.state.StateDriver.blob;
+import static io.objectio.meta.state.StateDriver.disk;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.cluster.PgRow;
+import io.objectio.common.id.BlobId;
+import io.objectio.common.id.DiskId;
+import io.objectio.common.id.ShardId;
+import io.objectio.meta.command.Command;
+import io.objectio.protocol.meta.MetaRequest;
+import io.objectio.protocol.meta.MetaResponse;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class LeftCopiesTest {
+    private final StateDriver driver = new StateDriver();
+
+    @Test
+    @DisplayName("R23: copies that moves have left are condemned slot after slot, so that a commit waits for one step at most")
+    void slotsTakeTheirStepsOneAfterAnother() {
+        BlobId blob = driver.nextBlob();
+        driver.put(driver.createBucket("photos"), "key", "e", driver.body(blob(blob, 10)));
+        beginAndCancel(0, disk(7));
+        beginAndCancel(1, disk(8));
+
+        List<MetaReader.PendingTask> together = driver.reading(reader -> reader.tasks(64));
+        together.forEach(task -> driver.lead(new Command.ContinueTask(task.task(), task.cursor())));
+        assertThat(condemned(disk(7))).containsExactly(new ShardId(PG, blob, 0));
+        assertThat(condemned(disk(8))).isEmpty();
+
+        driver.finishTasks();
+        assertThat(condemned(disk(8))).containsExactly(new ShardId(PG, blob, 1));
+    }
+
+    private void beginAndCancel(int slot, DiskId to) {
+        DiskId from = pg().slots().get(slot).current();
+        driver.lead(new Command.BeginMove(PG, slot, from, to, pg().epoch()));
+        driver.lead(new Command.CancelMove(PG, slot, to, from, pg().epoch()));
+    }
+
+    private PgRow pg() { return driver.reading(MetaReader::map).pg(PG).orElseThrow(); }
+
+    private List<ShardId> condemned(DiskId disk) {
+        return ((MetaResponse.CondemnedAre) driver.ask(new MetaRequest.GetCondemned(disk, 100))).shards();
+    }
+}
