@@ -13,12 +13,24 @@ final class CellCheck {
     private final ShardHead head;
     private final CrcSum whole = new CrcSum();
     private final int[] crcs;
+    private final boolean sumsAgain;
     private long received;
 
-    CellCheck(ShardHead head) {
+    /** For bytes that came from anywhere. */
+    static CellCheck of(ShardHead head) { return new CellCheck(head, true); }
+
+    /** For bytes that a rebuild of this process has just made and summed: they are not read a second time. */
+    static CellCheck ofRebuilt(ShardHead head) {
+        return new CellCheck(head, false);
+    }
+
+    private CellCheck(ShardHead head, boolean sumsAgain) {
         this.head = head;
+        this.sumsAgain = sumsAgain;
         this.crcs = new int[Crc.granuleCount(head.length())];
     }
+
+    ShardHead head() { return head; }
 
     long received() { return received; }
 
@@ -38,7 +50,7 @@ final class CellCheck {
             return Optional.of(new WriteResult.BadLength(shard, given.size() + " CRCs for a cell of " + length + " bytes"));
         }
         int first = (int) (received / Crc.GRANULE_BYTES);
-        int[] actual = Crc.granules(shard, received, bytes);
+        int[] actual = sumsAgain ? Crc.granules(shard, received, bytes) : given.toArray();
         for (int i = 0; i < actual.length; i++) {
             if (actual[i] != given.get(i)) {
                 return Optional.of(new WriteResult.BadCrc(shard, first + i, given.get(i), actual[i]));

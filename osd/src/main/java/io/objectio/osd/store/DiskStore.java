@@ -34,7 +34,10 @@ public interface DiskStore extends AutoCloseable {
     /** Writes a whole small shard, the fast path: one call, no copy. */
     CompletableFuture<WriteResult> put(ShardPut put);
 
-    /** The same for several rebuilt ones, which share a sync; one result for each, in the order given. Reads in the background make room for them. */
+    /**
+     * The same for several rebuilt ones, which share a sync; one result for each, in the order given. Reads in the background make room for them. The granules'
+     * CRCs must be what the caller has just summed of these very bytes: they are compared with the shard's CRC, and the bytes are not read again.
+     */
     List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts);
 
     /**
@@ -47,7 +50,7 @@ public interface DiskStore extends AutoCloseable {
 
     /**
      * The same for who may wait while clients are served: on threads of its own, in turn with the reads in the background. A caller of low priority has to use this
-     * one, as a thread that is started for it inherits the priority for good.
+     * one, as a thread that is started for it inherits the priority for good. Granules' CRCs are believed as by {@link #putAllInBackground}.
      */
     WriteOpening openShardWriteInBackground(Object owner, ShardHead head);
 

@@ -63,14 +63,14 @@ final class LargeShardWrite implements ShardWrite {
     private Optional<DiskFile> file = Optional.empty();
     private boolean synced;
 
-    LargeShardWrite(Surroundings store, WorkPool pool, CellWriter writer, ShardHead head, long fileNumber, Runnable onEnd) {
+    LargeShardWrite(Surroundings store, WorkPool pool, CellWriter writer, CellCheck check, long fileNumber, Runnable onEnd) {
         this.store = store;
         this.pool = pool;
         this.writer = writer;
-        this.head = head;
+        this.head = check.head();
         this.fileNumber = fileNumber;
         this.onEnd = onEnd;
-        this.check = new CellCheck(head);
+        this.check = check;
         this.path = store.layout().largeFile(head.shard(), fileNumber);
         this.tail = CompletableFuture.completedFuture(new WriteResult.Taken(head.shard(), 0));
     }

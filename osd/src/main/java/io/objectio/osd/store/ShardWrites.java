@@ -49,14 +49,14 @@ final class ShardWrites {
     }
 
     CompletableFuture<WriteResult> put(ShardPut put) {
-        return refused(put).map(CompletableFuture::completedFuture).orElseGet(() -> commits.commit(entry(put)));
+        return refused(put, CellCheck.of(put.head())).map(CompletableFuture::completedFuture).orElseGet(() -> commits.commit(entry(put)));
     }
 
     List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts) {
         List<Optional<WriteResult>> refusals = new ArrayList<>();
         List<LogEntry.Write> good = new ArrayList<>();
         for (ShardPut put : puts) {
-            refusals.add(refused(put));
+            refusals.add(refused(put, CellCheck.ofRebuilt(put.head())));
             if (refusals.getLast().isEmpty()) {
                 good.add(entry(put));
             }
@@ -76,13 +76,12 @@ final class ShardWrites {
     }
 
     /** Why it is not stored, if so; its bytes are released then. */
-    private Optional<WriteResult> refused(ShardPut put) {
+    private Optional<WriteResult> refused(ShardPut put, CellCheck check) {
         ShardHead head = put.head();
         Optional<WriteResult> bad = refusal(head.shard(), head.length());
         if (bad.isEmpty() && head.length() >= DiskStore.LARGE_SHARD_BYTES) {
             bad = Optional.of(new WriteResult.BadLength(head.shard(), head.length() + " bytes come as cells, not whole"));
         }
-        CellCheck check = new CellCheck(head);
         bad = bad.isPresent() ? bad : check.accept(put.granuleCrcs(), put.bytes().bytes());
         bad = bad.isPresent() ? bad : check.complete(put.shardCrc());
         if (bad.isPresent()) {
@@ -111,20 +110,21 @@ final class ShardWrites {
             }
             return new WriteOpening.Refused(new WriteResult.Busy(head.shard(), openWrites.count() + " writes are open"));
         }
+        CellCheck check = background ? CellCheck.ofRebuilt(head) : CellCheck.of(head);
         ShardWrite write = large
-                ? openLarge(owner, head, background)
-                : new SmallShardWrite(head, background ? whole -> commitInBackground(List.of(whole)).getFirst() : commits::commit,
+                ? openLarge(owner, check, background)
+                : new SmallShardWrite(check, background ? whole -> commitInBackground(List.of(whole)).getFirst() : commits::commit,
                         ended -> openWrites.leave(owner, ended));
         openWrites.add(owner, write);
         return new WriteOpening.Opened(write);
     }
 
-    private ShardWrite openLarge(Object owner, ShardHead head, boolean background) {
+    private ShardWrite openLarge(Object owner, CellCheck check, boolean background) {
         WorkPool files = background ? parts.backgroundFiles() : parts.files();
         LargeShardWrite.CellWriter writer = background ? parts.way()::writeForRepair : LargeShardWrite.CellWriter.AT_ONCE;
         CompletableFuture<ShardWrite> self = new CompletableFuture<>();
-        LargeShardWrite write = new LargeShardWrite(largeSurroundings, files, writer, head, fileNumbers.getAndIncrement(), () -> {
-            parts.space().giveBack(head.length());
+        LargeShardWrite write = new LargeShardWrite(largeSurroundings, files, writer, check, fileNumbers.getAndIncrement(), () -> {
+            parts.space().giveBack(check.head().length());
             openWrites.leave(owner, self.join());
         });
         self.complete(write);

@@ -20,9 +20,9 @@ final class SmallShardWrite implements ShardWrite {
     private final List<Payload> cells = new ArrayList<>();
     private Optional<WriteResult> ended = Optional.empty();
 
-    SmallShardWrite(ShardHead head, Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog, Consumer<ShardWrite> onEnd) {
-        this.head = head;
-        this.check = new CellCheck(head);
+    SmallShardWrite(CellCheck check, Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog, Consumer<ShardWrite> onEnd) {
+        this.head = check.head();
+        this.check = check;
         this.appendToLog = appendToLog;
         this.onEnd = onEnd;
     }
