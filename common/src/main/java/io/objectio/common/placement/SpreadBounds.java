@@ -1,16 +1,22 @@
 package io.objectio.common.placement;
 
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The {@link SpreadBound}s of one map, for who goes through all its groups: each takes a look at every disk, and is worked out once. One thread. */
 public final class SpreadBounds {
     private final ClusterMap map;
     private final Map<CodingScheme, SpreadBound> known = new HashMap<>();
+    private final Set<FailureDomain> hosts = new HashSet<>();
 
     public SpreadBounds(ClusterMap map) { this.map = map; }
 
@@ -25,5 +31,15 @@ public final class SpreadBounds {
      */
     public boolean misplaced(PgRow pg, int slot, DiskId on) {
         return map.disk(on).filter(disk -> !of(pg.scheme()).allows(TargetPlanner.others(map, pg, slot), disk)).isPresent();
+    }
+
+    /** Is there any host on which the shard would stand {@link TargetPlanner#furtherApart}? Mostly none, which is found out without a look at the disks. */
+    public boolean crowded(PgRow pg, int slot, DiskId on) {
+        if (hosts.isEmpty()) {
+            map.disks().forEach(disk -> hosts.add(disk.domain()));
+        }
+        List<DiskRow> others = TargetPlanner.others(map, pg, slot);
+        return map.disk(on).filter(disk -> hosts.stream().anyMatch(host -> TargetPlanner.lonelier(others, host, disk.domain())))
+                .isPresent();
     }
 }

@@ -3,7 +3,7 @@ package io.objectio.common.placement;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
-import io.objectio.common.cluster.DomainLevel;
+import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Says to which disk a slot of a placement group moves: a pure function of the map. Stateless, any thread.
@@ -57,14 +56,23 @@ public final class TargetPlanner {
     /** The {@link #target}, if the shard has fewer others in its datacenter there, or as many and fewer in its rack, or then on its host. */
     public static Optional<DiskId> furtherApart(ClusterMap map, PgRow pg, int slot, Map<DiskId, Integer> load) {
         List<DiskRow> others = others(map, pg, slot);
-        long[] now = neighbours(map, others, pg.slots().get(slot).current());
-        return target(map, pg, slot, load).filter(disk -> Arrays.compare(neighbours(map, others, disk), now) < 0);
+        FailureDomain now = map.disk(pg.slots().get(slot).current()).orElseThrow().domain();
+        return target(map, pg, slot, load).filter(disk -> lonelier(others, map.disk(disk).orElseThrow().domain(), now));
     }
 
-    private static long[] neighbours(ClusterMap map, List<DiskRow> others, DiskId of) {
-        DiskRow disk = map.disk(of).orElseThrow();
-        return Stream.of(DomainLevel.DATACENTER, DomainLevel.RACK, DomainLevel.HOST)
-                .mapToLong(level -> others.stream().map(level::of).filter(level.of(disk)::equals).count()).toArray();
+    static boolean lonelier(List<DiskRow> others, FailureDomain there, FailureDomain than) {
+        return !there.equals(than) && Arrays.compare(neighbours(others, there), neighbours(others, than)) < 0;
+    }
+
+    private static int[] neighbours(List<DiskRow> others, FailureDomain of) {
+        int[] counts = new int[3];
+        for (DiskRow other : others) {
+            boolean datacenter = other.domain().datacenter().equals(of.datacenter());
+            counts[0] += datacenter ? 1 : 0;
+            counts[1] += datacenter && other.domain().rack().equals(of.rack()) ? 1 : 0;
+            counts[2] += other.domain().equals(of) ? 1 : 0;
+        }
+        return counts;
     }
 
     private static double room(DiskRow disk, Map<DiskId, Integer> load) {

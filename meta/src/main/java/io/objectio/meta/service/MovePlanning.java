@@ -131,7 +131,7 @@ final class MovePlanning {
                 if (map.there(at)) {
                     Optional<DiskId> target = bounds.misplaced(pg, index, at)
                             ? TargetPlanner.target(map, pg, index, load)
-                            : empty ? TargetPlanner.furtherApart(map, pg, index, load) : Optional.empty();
+                            : empty && bounds.crowded(pg, index, at) ? TargetPlanner.furtherApart(map, pg, index, load) : Optional.empty();
                     if (target.isPresent()) {
                         load.merge(target.get(), 1, Integer::sum);
                         commands.add(new Command.BeginMove(pg.id(), index, at, target.get(), pg.epoch()));
