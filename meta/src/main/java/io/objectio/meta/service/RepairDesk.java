@@ -10,6 +10,7 @@ import io.objectio.common.time.Ticker;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RepairSettings;
 import io.objectio.meta.state.Counts;
+import io.objectio.meta.state.GroupLoss;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.meta.state.Volume;
 import io.objectio.protocol.meta.Finding;
@@ -187,6 +188,10 @@ final class RepairDesk {
 
     // ---- inside
 
+    private static long queue(PgRow group, List<GroupLoss> losses) {
+        return losses.stream().filter(loss -> loss.gone() > 0 && loss.gone() <= group.scheme().m()).mapToLong(GroupLoss::pairs).sum();
+    }
+
     /** Another term: this node leads anew and knows nothing. */
     private void reign() {
         long current = metaLog.member().status().term();
@@ -214,7 +219,9 @@ final class RepairDesk {
         }
         long applied = reader.applied().index();
         if (!sameMap || lookedAt == Long.MIN_VALUE || (applied != lookedAtIndex && now - lookedAt > LOOK_AGAIN_NANOS)) {
-            candidates = RepairOrder.candidates(map, group -> reader.losses(map, group), group -> unfinished(reader, group),
+            Map<PgId, List<GroupLoss>> losses = map.pgs().stream().collect(Collectors.toMap(PgRow::id, group -> reader.losses(map, group)));
+            candidates = RepairOrder.candidates(map, group -> losses.getOrDefault(group.id(), List.of()),
+                    group -> unfinished(reader, group),
                     work -> firstSeen.computeIfAbsent(work, _ -> now));
             Set<RepairOrder.Work> present = new HashSet<>();
             candidates.forEach(candidate -> present.add(candidate.work()));
@@ -222,7 +229,7 @@ final class RepairDesk {
             lookedAtEpoch = Optional.of(map.epoch());
             lookedAt = now;
             lookedAtIndex = applied;
-            queueOfRows = queue(reader.countsBy(map));
+            queueOfRows = map.pgs().stream().mapToLong(group -> queue(group, losses.getOrDefault(group.id(), List.of()))).sum();
         }
         // A finding may be out of date: only real damage begins a new count.
         boolean mending = !rates.idle() || open.oldest(CHECK_BLOBS).anyMatch(finding -> reader.concerns(map, finding));
