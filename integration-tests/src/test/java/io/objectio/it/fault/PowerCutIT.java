@@ -36,7 +36,8 @@ class PowerCutIT {
     private static final int EACH_WITH_CRUMBS = 3;
     private static final long BYTES = 4L << 30;
     private static final int CUTS = 2;
-    private static final int MANY_CUTS = 60;
+    /** All is read after each, so the time grows with their square. */
+    private static final int MANY_CUTS = Integer.getInteger("objectio.powercut.cuts", 60);
 
     @TempDir
     Path folder;
@@ -117,6 +118,7 @@ class PowerCutIT {
                         load.fillFirstSegments(client);
                     }
                     load.verify(client, when, store::text);
+                    System.out.println("before cut " + cut + " of " + cuts + " all is there, keys: " + load.keys());
                     if (cut == GIVE_UP_BEFORE_CUT) {
                         OperatorCli.Result given = OperatorCli.run(store, "osd", "disk-fail", "osd1", disks.root(1).toString(), "--yes");
                         assertThat(given.exitCode()).as("%s%n%s", given.out(), given.err()).isZero();
