@@ -48,7 +48,7 @@ public record VerifyFullView(long blobs, long shards, long corrupt, long missing
         }
         lines.add("FULL VERIFICATION");
         Map<String, String> values = new LinkedHashMap<>();
-        values.put("Blobs", Units.count(blobs) + " checked, " + Units.count(unrecoverable) + " not recoverable");
+        values.put("Blobs", Units.count(blobs) + " checked, " + Units.count(unrecoverable) + " with too few intact shards");
         values.put("Shards", Units.count(shards) + " checked");
         values.put("Corrupt", Units.count(corrupt) + " shards");
         values.put("Missing", Units.count(missing) + " shards");
@@ -61,6 +61,9 @@ public record VerifyFullView(long blobs, long shards, long corrupt, long missing
         if (corrupt + missing > 0) {
             lines.add("");
             lines.add("Repair knows of the corrupt and missing shards. Follow it with: objectio-cli repair status");
+        }
+        if (unrecoverable > 0 && corrupt > 0) {
+            lines.add("It also uses the good parts of corrupt shards, which may be enough. What it cannot mend: objectio-cli repair lost");
         }
         return lines;
     }

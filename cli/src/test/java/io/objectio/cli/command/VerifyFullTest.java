@@ -27,7 +27,7 @@ class VerifyFullTest {
         assertThat(console.ask("verify", "--full")).isZero();
         assertThat(console.out).isEqualTo("""
                 FULL VERIFICATION
-                Blobs:       20 checked, 0 not recoverable
+                Blobs:       20 checked, 0 with too few intact shards
                 Shards:      120 checked
                 Corrupt:     0 shards
                 Missing:     0 shards
@@ -89,6 +89,16 @@ class VerifyFullTest {
         console.store.answer(new AdminRequest.VerifyFull(""), page("", true, 20, 3, 1));
         assertThat(console.ask("verify", "--full", "-o", "json")).isEqualTo(9);
         assertThat(console.out).contains("\"schema\" : \"verify.full/v1\"").contains("\"unrecoverable\" : 1").contains("\"ok\" : false");
+    }
+
+    @Test
+    @DisplayName("S81: three corrupt shards of a blob are not called lost, as they may be damaged in different places")
+    void leavesItToRepairWhetherCorruptShardsAreEnough() {
+        console.store.answer(new AdminRequest.VerifyFull(""), page("", true, 20, 3, 1));
+
+        assertThat(console.ask("verify", "--full")).isEqualTo(9);
+        assertThat(console.out).contains("20 checked, 1 with too few intact shards\n")
+                .endsWith("which may be enough. What it cannot mend: objectio-cli repair lost\n");
     }
 
     @Test
