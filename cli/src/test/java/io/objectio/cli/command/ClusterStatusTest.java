@@ -1,0 +1,160 @@
+package io.objectio.cli.command;
+
+import static io.objectio.cli.command.TablesTest.disk;
+import static io.objectio.cli.command.TablesTest.osd;
+import static io.objectio.cli.command.TablesTest.osds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.OsdState;
+import io.objectio.common.id.OsdId;
+import io.objectio.protocol.admin.AdminRequest;
+import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.admin.AdminResponse.Disk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("cluster status, to the character")
+class ClusterStatusTest {
+    private final Console console = new Console();
+
+    private static List<AdminResponse.Disk> eightDisks(DiskState last) {
+        List<AdminResponse.Disk> disks = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            disks.add(disk(i / 2 + 1, "/d" + (i + 1), i == 7 ? last : DiskState.HEALTHY, Optional.of(1L), Optional.of(1L), 0,
+                    i == 7 && last != DiskState.HEALTHY ? "I/O error" : ""));
+        }
+        return disks;
+    }
+
+    private static AdminResponse.ClusterStatus cluster(List<AdminResponse.Osd> osds, List<AdminResponse.Disk> disks, boolean thirdNode,
+            List<Long> missing, long lost) {
+        return cluster(osds, disks, thirdNode, missing, lost, false, Optional.empty());
+    }
+
+    private static AdminResponse.ClusterStatus cluster(List<AdminResponse.Osd> osds, List<AdminResponse.Disk> disks, boolean thirdNode,
+            List<Long> missing, long lost, boolean repairPaused, Optional<String> removalStopped) {
+        List<AdminResponse.Member> members = new ArrayList<>();
+        for (int i = 1; i <= 3; i++) {
+            boolean healthy = i < 3 || thirdNode;
+            members.add(new AdminResponse.Member("meta" + i, i == 1, healthy, 5, Optional.empty(),
+                    healthy ? Optional.empty() : Optional.of(310_000L)));
+        }
+        return new AdminResponse.ClusterStatus("0123", osds, disks, new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5, members), 16,
+                16,
+                0, 3, 1234, 45_200_000_000L, missing, lost, repairPaused, removalStopped);
+    }
+
+    private static List<AdminResponse.Osd> allUp() {
+        return java.util.stream.IntStream.rangeClosed(1, 4).mapToObj(i -> osd(i, OsdState.UP, Optional.of(1L), 0)).toList();
+    }
+
+    private int status(AdminResponse.ClusterStatus status) {
+        console.store.answer(new AdminRequest.GetClusterStatus(), status);
+        return console.ask("cluster", "status");
+    }
+
+    @Test
+    void clusterStatusOfStandaloneNamesNoUnitOfSystemd() {
+        AdminResponse.Osd inside = new AdminResponse.Osd(new OsdId("osd1"), "local:osd1", OsdState.UP, 8, Optional.of(1L), Optional.of(0L));
+        assertThat(status(cluster(List.of(inside), List.of(), false, List.of(1500L, 0L, 0L), 0))).isEqualTo(8);
+        assertThat(console.out).contains("meta3 is down", "makes the node anew on another disk").doesNotContain("systemctl");
+    }
+
+    @Test
+    void clusterStatusOfAHealthyCluster() {
+        assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 0))).isZero();
+        assertThat(console.out).isEqualTo("""
+                CLUSTER STATUS
+                Health:     GREEN, all is well
+                Cluster:    0123
+                OSDs:       4 up, 0 down
+                Disks:      8 healthy
+                Groups:     16 placement groups, 16 writable, 0 degraded
+                Metadata:   led by meta1, 3 of 3 members healthy
+                Stored:     1,234 objects in 3 buckets, 45.2GB
+                Redundancy: 1,500 full, 0 short of 1, 0 short of 2, 0 lost
+                """);
+        assertThat(status(cluster(allUp(), eightDisks(DiskState.DRAINING), true, List.of(1500L, 0L, 0L), 0)))
+                .as("a disk that is emptied on purpose is no problem").isZero();
+        assertThat(console.out).contains("GREEN").contains("Note:       Being emptied: 1 disk, see objectio-cli osd drain-status\n");
+    }
+
+    @Test
+    @DisplayName("cluster status says why the light is yellow, and what to do: a metadata node that is down, a disk that failed, an OSD that is DOWN")
+    void clusterStatusSaysWhatIsWrongAndWhatToDo() {
+        assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY), false, List.of(1500L, 0L, 0L), 0))).isEqualTo(8);
+        assertThat(console.out).contains("Health:     YELLOW, everything can be read and written; one thing needs a look\n");
+        assertThat(console.out).endsWith(
+                """
+
+                        Metadata node meta3 is down, last seen 5m ago: 2 of 3 are left, and none of them may be lost.
+                          Next: start it again (systemctl start objectio-meta@meta3); if its disk hangs or is gone: docs/operations.md, Metadata nodes
+                        """);
+
+        assertThat(status(cluster(osds().osds(), eightDisks(DiskState.FAILED), true, List.of(1500L, 20L, 3L), 0))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "4 things need a look", "osd3 is DOWN with 2 disks, last seen 5m ago.",
+                "Disk /d8 of osd4 is FAILED (I/O error).", "Shards of 23 objects are missing; everything can be read.",
+                "Objects are written with five of their six shards: 5 disks take shards").doesNotContain("/d5", "/d6");
+        assertThat(console.ask("cluster", "status", "-o", "json")).isEqualTo(8);
+        assertThat(console.out).contains("\"health\" : \"DEGRADED\"", "\"next\" : \"start it again (systemctl start objectio-osd@osd3)");
+    }
+
+    @Test
+    void aLeaderThatCannotWriteItsLogIsNotHealthy() {
+        AdminResponse.MetaStatus meta = new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5,
+                List.of(new AdminResponse.Member("meta1", true, false, 9, Optional.empty(), Optional.of(12_000L))));
+        console.store.answer(new AdminRequest.GetMetaStatus(), meta);
+        assertThat(console.ask("meta", "status")).isEqualTo(8);
+        assertThat(console.out).contains("meta1   Leader     Stalled");
+
+        status(new AdminResponse.ClusterStatus("0123", allUp(), eightDisks(DiskState.HEALTHY), meta, 16, 16, 0, 3, 1234, 1000,
+                List.of(1500L, 0L, 0L), 0, false, Optional.empty()));
+        assertThat(console.out).contains("RED", "meta1 leads and cannot write its log");
+    }
+
+    @Test
+    void clusterStatusDoesNotAskToReplaceADiskThatIsBeingCompared() {
+        status(cluster(allUp(), eightDisks(DiskState.FAILED).stream()
+                .map(disk -> new Disk(disk.id(), disk.osd(), disk.path(), disk.state(), disk.usedBytes(),
+                        disk.capacityBytes(), disk.objects(), 0, disk.errorText().replace("I/O error", "comparing"), disk.pace()))
+                .toList(), true, List.of(1500L, 0L, 0L), 0));
+
+        assertThat(console.out).contains("/d8 of osd4 is FAILED (comparing)", "becomes HEALTHY by itself").doesNotContain("replace it");
+    }
+
+    @Test
+    void clusterStatusIsYellowWhileRepairIsPausedOrRemovalStopped() {
+        assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 0, true, Optional.empty())))
+                .isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "one thing needs a look").endsWith("""
+
+                Repair is paused: shards that are lost are not made anew.
+                  Next: objectio-cli repair resume
+                """);
+
+        assertThat(status(cluster(osds().osds(), eightDisks(DiskState.FAILED), true, List.of(1500L, 20L, 3L), 0, true, Optional.empty())))
+                .isEqualTo(8);
+        assertThat(console.out).contains("Shards of 23 objects are missing", "5 things need a look").doesNotContain("by themselves");
+
+        assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 0, false,
+                Optional.of("the metadata is of generation 2")))).isEqualTo(8);
+        assertThat(console.out).endsWith("""
+
+                Nothing is removed, and deleted objects keep their space: the metadata is of generation 2.
+                  Next: objectio-cli gc status; where verify --full finds nothing wrong: objectio-cli gc resume
+                """);
+    }
+
+    @Test
+    @DisplayName("red is what clients feel: objects that cannot be read (exit 9), or writes that are refused")
+    void clusterStatusIsRedWhereClientsFeelIt() {
+        assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 1))).isEqualTo(9);
+        assertThat(console.out).contains("Health:     RED, clients feel it: see below", "Too few shards are left to read 1 object.");
+        assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY).subList(0, 4), true, List.of(1500L, 0L, 0L), 0))).isEqualTo(8);
+        assertThat(console.out).contains("RED", "Writes are refused: 4 disks take shards");
+    }
+}
