@@ -5,6 +5,7 @@ import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,9 @@ public final class ClusterMap {
     private final Map<OsdId, OsdRow> osds;
     private final Map<DiskId, DiskRow> disks;
     private final Map<PgId, PgRow> pgs;
+    private final List<OsdRow> osdsById;
+    private final List<DiskRow> disksById;
+    private final List<PgRow> pgsById;
 
     public ClusterMap(ClusterId cluster, Epoch epoch, List<OsdRow> osds, List<DiskRow> disks, List<PgRow> pgs) {
         this.cluster = cluster;
@@ -26,17 +30,20 @@ public final class ClusterMap {
         this.osds = osds.stream().collect(Collectors.toUnmodifiableMap(OsdRow::id, Function.identity()));
         this.disks = disks.stream().collect(Collectors.toUnmodifiableMap(DiskRow::id, Function.identity()));
         this.pgs = pgs.stream().collect(Collectors.toUnmodifiableMap(PgRow::id, Function.identity()));
+        this.osdsById = osds.stream().sorted(Comparator.comparing(OsdRow::id)).toList();
+        this.disksById = disks.stream().sorted(Comparator.comparing(DiskRow::id)).toList();
+        this.pgsById = pgs.stream().sorted(Comparator.comparing(PgRow::id)).toList();
     }
 
     public ClusterId cluster() { return cluster; }
 
     public Epoch epoch() { return epoch; }
 
-    public List<OsdRow> osds() { return osds.values().stream().sorted(java.util.Comparator.comparing(OsdRow::id)).toList(); }
+    public List<OsdRow> osds() { return osdsById; }
 
-    public List<DiskRow> disks() { return disks.values().stream().sorted(java.util.Comparator.comparing(DiskRow::id)).toList(); }
+    public List<DiskRow> disks() { return disksById; }
 
-    public List<PgRow> pgs() { return pgs.values().stream().sorted(java.util.Comparator.comparing(PgRow::id)).toList(); }
+    public List<PgRow> pgs() { return pgsById; }
 
     public Optional<OsdRow> osd(OsdId id) { return Optional.ofNullable(osds.get(id)); }
 
