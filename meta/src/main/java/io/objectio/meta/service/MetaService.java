@@ -1,7 +1,7 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.SessionId;
@@ -149,7 +149,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     /** What is whole and what is not, of the state as it is applied here. */
     public Counts counts() {
         try (MetaReader reader = metaLog.read()) {
-            return desk.health(reader, reader.map());
+            return desk.health(reader, cache.map(reader));
         }
     }
 

@@ -219,7 +219,7 @@ final class RepairDesk {
         }
         long applied = reader.applied().index();
         if (!sameMap || lookedAt == Long.MIN_VALUE || (applied != lookedAtIndex && now - lookedAt > LOOK_AGAIN_NANOS)) {
-            Map<PgId, List<GroupLoss>> losses = map.pgs().stream().collect(Collectors.toMap(PgRow::id, group -> reader.losses(map, group)));
+            Map<PgId, List<GroupLoss>> losses = reader.losses(map);
             candidates = RepairOrder.candidates(map, group -> losses.getOrDefault(group.id(), List.of()),
                     group -> unfinished(reader, group),
                     work -> firstSeen.computeIfAbsent(work, _ -> now));

@@ -1,6 +1,15 @@
 package io.objectio.meta.state;
 
+import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.PgId;
 
 /** The blobs of a group that have their shards in the same places. */
-record Loss(PgId pg, Slots slots, BlobSum sum) {}
+record Loss(PgId pg, Slots slots, BlobSum sum) {
+    /** By the disks as this map has them; group: its row there. */
+    GroupLoss judged(ClusterMap map, PgRow group) {
+        return new GroupLoss(Integer.bitCount(slots.gone(map, group)), Integer.bitCount(slots.missing()), slots.elsewhere().size(),
+                sum.pairs(),
+                sum.garbage());
+    }
+}

@@ -29,8 +29,8 @@ import io.objectio.protocol.rpc.RpcPeer;
 import io.objectio.protocol.wire.FieldReader;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -143,10 +143,13 @@ public final class MetaReader implements AutoCloseable {
 
     /** What the blobs of a group lack, judged by the disks as this map has them. */
     public List<GroupLoss> losses(ClusterMap map, PgRow pg) {
-        return CountCatalog.losses(view, pg.id()).stream()
-                .map(loss -> new GroupLoss(Integer.bitCount(loss.slots().gone(map, pg)), Integer.bitCount(loss.slots().missing()),
-                        loss.slots().elsewhere().size(), loss.sum().pairs(), loss.sum().garbage()))
-                .toList();
+        return CountCatalog.losses(view, pg.id()).stream().map(loss -> loss.judged(map, pg)).toList();
+    }
+
+    /** The same of all groups that have blobs. */
+    public Map<PgId, List<GroupLoss>> losses(ClusterMap map) {
+        return CountCatalog.losses(view, map).stream().collect(Collectors.groupingBy(Loss::pg,
+                Collectors.mapping(loss -> loss.judged(map, map.pg(loss.pg()).orElseThrow()), Collectors.toList())));
     }
 
     /** A blob that lacks shards. */
@@ -181,6 +184,12 @@ public final class MetaReader implements AutoCloseable {
     /** All OSDs, disks and groups. Cache it by {@link #mapEpoch} and {@link #cursors}. */
     public ClusterMap map() {
         return PlacementCatalog.map(view);
+    }
+
+    /** The same as {@link #map} where an earlier view had the same epoch: only cursors of moving slots differ, so no other group is read. */
+    public ClusterMap mapAfter(ClusterMap earlier) {
+        return new ClusterMap(earlier.cluster(), earlier.epoch(), earlier.osds(), earlier.disks(),
+                earlier.pgs().stream().map(pg -> pg.moving() ? PlacementCatalog.pg(view, pg.id()).orElseThrow() : pg).toList());
     }
 
     /** Raised by each advance of a moving slot, which leaves the map's epoch as it is. */
@@ -335,9 +344,8 @@ public final class MetaReader implements AutoCloseable {
 
     /** Are the counts of where the blobs' shards are what all rows say? They are for what changed since version 3 of their format. Reads everything. */
     public boolean lossesHold() {
-        Set<Loss> counted = new HashSet<>();
-        PlacementCatalog.pgs(view).forEach(pg -> counted.addAll(CountCatalog.losses(view, pg.id())));
-        return counted.equals(Recount.losses(view, map()));
+        ClusterMap map = map();
+        return Set.copyOf(CountCatalog.losses(view, map)).equals(Recount.losses(view, map));
     }
 
     /** What there is to repair, judged by the disks as this map has them. */

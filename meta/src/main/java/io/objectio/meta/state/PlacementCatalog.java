@@ -234,10 +234,17 @@ final class PlacementCatalog {
 
     static Optional<OsdRow> osd(Rows rows, OsdId osd) { return rows.get(Family.NODES, Keys.node(osd)).map(of(ClusterCodec::getOsd)); }
 
-    static ClusterMap map(Rows rows) {
+    static ClusterMap map(Rows rows) { return map(rows, pgs(rows)); }
+
+    /** Enough to judge the disks of this group; a cluster has many thousands. */
+    static ClusterMap mapOf(Rows rows, PgRow only) {
+        return map(rows, List.of(only));
+    }
+
+    private static ClusterMap map(Rows rows, List<PgRow> groups) {
         ClusterId cluster = ClusterCatalog.find(rows).map(ClusterCatalog.Identity::cluster).orElse(new ClusterId(0, 0));
         return new ClusterMap(cluster, ClusterCatalog.mapEpoch(rows), all(rows, Family.NODES, ClusterCodec::getOsd),
-                disks(rows), pgs(rows));
+                disks(rows), groups);
     }
 
     private static DiskRow registered(Rows rows, OsdId osd, FailureDomain domain, DiskReport report) {

@@ -103,7 +103,7 @@ final class RepairCatalog {
     }
 
     private RepairBlobs withExceptions(PgRow group, Optional<BlobId> after, int gone, int limit) {
-        ClusterMap map = PlacementCatalog.map(rows);
+        ClusterMap map = PlacementCatalog.mapOf(rows, group);
         List<RepairBlob> page = new ArrayList<>();
         byte[] prefix = Keys.pg(group.id());
         byte[] from = after.map(blob -> Keys.behind(Keys.blob(group.id(), blob))).orElse(prefix);
