@@ -20,7 +20,17 @@ public interface RandomSource {
 
     static RandomSource secure() {
         SecureRandom random = new SecureRandom();
-        return random::nextLong;
+        return new RandomSource() {
+            @Override
+            public long nextLong() { return random.nextLong(); }
+
+            @Override
+            public byte[] bytes(int count) {
+                byte[] bytes = new byte[count];
+                random.nextBytes(bytes);
+                return bytes;
+            }
+        };
     }
 
     static RandomSource seeded(long seed) {

@@ -1,6 +1,7 @@
 package io.objectio.osd.disk;
 
 import io.objectio.common.time.RandomSource;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 public final class DiskProbe {
     public static final String FILE = "probe.tmp";
     private static final int BYTES = 1 << 20;
+    private static final int PAGE_BYTES = 4096;
 
     private final DiskIo io;
     private final RandomSource random;
@@ -23,17 +25,29 @@ public final class DiskProbe {
         if (io.identify(path).isPresent()) {
             io.unlink(path);
         }
-        ByteBuffer written = ByteBuffer.allocateDirect(BYTES).put(random.bytes(BYTES)).flip();
-        try (DiskFile file = io.open(path, DiskIo.Mode.CREATE_NEW)) {
-            file.write(written.duplicate(), 0);
-            file.sync();
-            ByteBuffer read = ByteBuffer.allocateDirect(BYTES);
-            int count = file.read(read, 0);
-            if (count < BYTES || !read.flip().equals(written)) {
-                throw new DiskIoException(DiskIoException.Kind.FAILED, "probe", path, "other bytes are read than were written");
+        try (Arena arena = Arena.ofConfined()) {
+            ByteBuffer written = arena.allocate(BYTES, PAGE_BYTES).asByteBuffer();
+            try (DiskFile file = io.open(path, DiskIo.Mode.CREATE_NEW)) {
+                file.write(filled(written.duplicate()), 0);
+                file.sync();
+            }
+            ByteBuffer read = arena.allocate(BYTES, PAGE_BYTES).asByteBuffer();
+            try (DiskFile file = io.open(path, DiskIo.Mode.READ_DIRECT)) {
+                if (file.read(read, 0) < BYTES || !read.flip().equals(written)) {
+                    throw new DiskIoException(DiskIoException.Kind.FAILED, "probe", path, "other bytes are read than were written");
+                }
             }
         }
         io.unlink(path);
         io.syncDirectory(root);
+    }
+
+    /** With other bytes than the last time, which no file system can compress. They need not be secret, and a full disk is asked each second. */
+    private ByteBuffer filled(ByteBuffer buffer) {
+        RandomSource cheap = RandomSource.seeded(random.nextLong());
+        while (buffer.hasRemaining()) {
+            buffer.putLong(cheap.nextLong());
+        }
+        return buffer.flip();
     }
 }
