@@ -1,6 +1,6 @@
 package io.objectio.osd;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.id.ClusterId;
@@ -38,7 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,9 +65,10 @@ abstract class OsdNodeFixture {
     final FakeMeta meta = new FakeMeta();
     final IndexMemory memory = new IndexMemory(8 << 20);
     final SwitchedDiskIo files = new SwitchedDiskIo(new FileDiskIo());
+    /** Deadlines of I/O go by the real time, as the I/O is real; a test may add nanoseconds to it. */
+    final AtomicLong disksAhead = new AtomicLong();
     final DiskStoreOpener opener = new DiskStoreOpener(files, path -> new RocksShardIndex(path, memory), Clock.system(),
-            Ticker.system(),
-            RandomSource.secure(), ReadMemory.standard(), new SpaceLedger());
+            () -> Ticker.system().nanos() + disksAhead.get(), RandomSource.secure(), ReadMemory.standard(), new SpaceLedger());
     DiskId first = new DiskId(0, 0);
     DiskId second = new DiskId(0, 0);
 
@@ -83,24 +84,28 @@ abstract class OsdNodeFixture {
 
     Path disk(String name) { return dir.resolve(name); }
 
-    OsdNode start(Path... paths) throws InterruptedException {
+    OsdNode start(Path... paths) throws InterruptedException { return start(OsdNode.Orders.NONE, List.of(paths)); }
+
+    OsdNode start(OsdNode.Orders orders, List<Path> paths) throws InterruptedException {
         DiskStoreConfig config = DiskStoreConfig.DEFAULT
                 .withLog(new LogConfig(1 << 20, 4 << 20, 1 << 20, 256, 1024, 8 << 20, LogConfig.DEFAULT.idleMark(), 16));
-        OsdSettings settings = new OsdSettings(OSD, CLUSTER, "local:osd1", FailureDomain.ofHost("h"), List.of(paths),
-                List.of("local:meta1"),
+        OsdSettings settings = new OsdSettings(OSD, CLUSTER, "local:osd1", FailureDomain.ofHost("h"), paths, List.of("local:meta1"),
                 config, ReportTimings.DEFAULT, Duration.ofSeconds(30), Duration.ofSeconds(30));
-        OsdNode node = new OsdNode(settings, meta, opener, HEALING, time, time);
+        OsdNode node = new OsdNode(settings, meta, opener, HEALING, time, time, orders);
         node.start();
         return node;
     }
 
     /** Moves time on second by second until it holds; the disks' own threads get real time in between. */
     void passUntil(BooleanSupplier condition) {
-        for (int i = 0; i < 400 && !condition.getAsBoolean(); i++) {
-            time.advance(Duration.ofSeconds(1));
-            LockSupport.parkNanos(20_000_000);
-        }
-        assertThat(condition.getAsBoolean()).isTrue();
+        await().pollInSameThread().dontCatchUncaughtExceptions().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20))
+                .atMost(Duration.ofSeconds(40)).until(() -> {
+                    if (condition.getAsBoolean()) {
+                        return true;
+                    }
+                    time.advance(Duration.ofSeconds(1));
+                    return false;
+                });
     }
 
     static DiskState state(OsdNode node, int place) { return node.disks().get(place).state(); }
