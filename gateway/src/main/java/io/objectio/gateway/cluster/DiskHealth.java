@@ -7,7 +7,7 @@ public interface DiskHealth {
     /** Did calls to this disk fail a short while ago? Such a disk is asked last and gets no new shard while another group is to be had. */
     boolean suspect(DiskId disk);
 
-    /** Does it take several times as long as its peers? Readers then ask others first. */
+    /** Does it take several times as long as its peers, or is a read of it overdue? Readers then ask others first. */
     boolean slow(DiskId disk);
 
     /** The same for writes: it gets no new shard while another group is to be had, or five shards will do. */

@@ -14,6 +14,7 @@ import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,6 +61,8 @@ public final class OsdClient implements DiskHealth {
         private final LateAnswers lateWrites = new LateAnswers();
         private volatile long suspectUntil;
         private volatile boolean suspected;
+        /** Empty once it has given bytes again. */
+        private volatile OptionalLong overdueAt = OptionalLong.empty();
         private volatile Line line = new Line();
         private final AtomicInteger straggles = new AtomicInteger();
     }
@@ -96,6 +99,7 @@ public final class OsdClient implements DiskHealth {
             if (response instanceof OsdResponse.CellData) {
                 long now = ticker.nanos();
                 Seen row = of(request.disk());
+                row.overdueAt = OptionalLong.empty();
                 answered(request.disk(), now - from, now, row.reads, allReads, seen -> seen.lateReads);
             } else if (response instanceof OsdResponse.ShardDurable) {
                 long now = ticker.nanos();
@@ -154,7 +158,17 @@ public final class OsdClient implements DiskHealth {
     @Override
     public boolean slow(DiskId disk) {
         Seen row = seen.get(disk);
-        return row != null && row.lateReads.slow(ticker.nanos());
+        if (row == null) {
+            return false;
+        }
+        long now = ticker.nanos();
+        OptionalLong overdueAt = row.overdueAt;
+        return row.lateReads.slow(now) || (overdueAt.isPresent() && now - overdueAt.getAsLong() < SUSPECT_NANOS);
+    }
+
+    /** A disk that hangs gives no late answers to be judged by. It is {@link #slow} until it gives bytes, for as long as a suspicion lasts at most. */
+    public void overdue(DiskId disk) {
+        of(disk).overdueAt = OptionalLong.of(ticker.nanos());
     }
 
     @Override

@@ -11,6 +11,9 @@ public sealed interface ReadAction {
     /** The shard is not as it should be on this disk: repair should know. */
     record Report(int index, DiskId disk, CellAnswer what) implements ReadAction {}
 
+    /** The disk has left a read unanswered for far longer than it usually takes: other reads should know. */
+    record Overdue(DiskId disk) implements ReadAction {}
+
     /** All wanted cells are there as they are (decode is empty), or the wanted ones in it are to be made from the k in from. */
     record Finish(List<Integer> decode, List<Integer> from) implements ReadAction {
         public Finish {

@@ -148,6 +148,7 @@ final class StripeRead {
                         parts.findings().missing(shard(index), disk);
                     }
                 }
+                case ReadAction.Overdue(var disk) -> parts.osds().overdue(disk);
                 case ReadAction.Finish finish -> result.complete(finish);
                 case ReadAction.GiveUp(var why) ->
                     result.completeExceptionally(new ReadUnavailableException(why + " (blob " + job.blob().blob() + ")"));

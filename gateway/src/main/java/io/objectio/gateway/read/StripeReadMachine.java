@@ -35,6 +35,8 @@ final class StripeReadMachine {
 
     /** A read that may not be hedged looks so often whether its disk is suspected meanwhile; in nanoseconds. */
     private static final long LOOK_AGAIN = 100_000_000L;
+    /** After so many times its disk's hedge time, and LOOK_AGAIN at least, a read is overdue (docs/decisions/0025). */
+    private static final int OVERDUE_TIMES = 4;
 
     private static final class Shard {
         private final List<Source> sources;
@@ -43,6 +45,7 @@ final class StripeReadMachine {
         private long sending;
         private CellRange asked = new CellRange(0, 0);
         private long hedgeAt = Long.MAX_VALUE;
+        private long overdueAt;
         private boolean late;
         private CellRange have = new CellRange(0, 0);
 
@@ -137,12 +140,16 @@ final class StripeReadMachine {
         List<ReadAction> out = new ArrayList<>();
         for (Shard shard : shards) {
             if (shard.inFlight && now - shard.hedgeAt >= 0) {
-                // A disk that is suspected or slow by now is no guess any more, and costs nothing of the budget for guesses.
-                if (health.suspect(shard.disk()) || health.slow(shard.disk()) || (!hedgeRefused && budget.take())) {
+                boolean overdue = now - shard.overdueAt >= 0;
+                if (overdue) {
+                    out.add(new ReadAction.Overdue(shard.disk()));
+                }
+                // A disk that is overdue, suspected or slow by now is no guess any more, and costs nothing of the budget for guesses.
+                if (overdue || health.suspect(shard.disk()) || health.slow(shard.disk()) || (!hedgeRefused && budget.take())) {
                     shard.hedgeAt = Long.MAX_VALUE;
                     shard.late = true;
                 } else {
-                    shard.hedgeAt = now + Math.max(health.hedgeNanos(shard.disk()), LOOK_AGAIN);
+                    shard.hedgeAt = now + Math.min(shard.overdueAt - now, LOOK_AGAIN);
                     hedgeRefused = true;
                 }
             }
@@ -287,7 +294,9 @@ final class StripeReadMachine {
         shard.inFlight = true;
         shard.late = false;
         shard.sending = ++sendings;
-        shard.hedgeAt = now + health.hedgeNanos(shard.disk());
+        long hedgeNanos = health.hedgeNanos(shard.disk());
+        shard.hedgeAt = now + hedgeNanos;
+        shard.overdueAt = now + Math.max(OVERDUE_TIMES * hedgeNanos, LOOK_AGAIN);
         out.add(new ReadAction.Fetch(index, shard.disk(), shard.sending, wide.offset(), (int) wide.length()));
     }
 }

@@ -14,6 +14,7 @@ public final class CalmHealth implements DiskHealth {
     public final Set<DiskId> slow = new HashSet<>();
     /** And to write. */
     public final Set<DiskId> slowToWrite = new HashSet<>();
+    public long hedge = HEDGE;
 
     @Override
     public boolean suspect(DiskId disk) { return suspects.contains(disk); }
@@ -28,7 +29,7 @@ public final class CalmHealth implements DiskHealth {
     public long graceNanos(DiskId disk) { return GRACE; }
 
     @Override
-    public long hedgeNanos(DiskId disk) { return HEDGE; }
+    public long hedgeNanos(DiskId disk) { return hedge; }
 
     @Override
     public void straggled(DiskId disk) { suspects.add(disk); }

@@ -111,4 +111,18 @@ class SlowDiskTest {
         }
         assertThat(osds.slow(SLOW)).isFalse();
     }
+
+    @Test
+    void anOverdueDiskIsSlowUntilItAnswersOrIsTriedAgain() {
+        osds.overdue(SLOW);
+        read(OTHER, 1, Duration.ofSeconds(2));
+        assertThat(osds.slow(SLOW)).isTrue();
+        assertThat(osds.slow(OTHER)).isFalse();
+        now.addAndGet(Duration.ofSeconds(1).toNanos());
+        assertThat(osds.slow(SLOW)).as("tried again").isFalse();
+
+        osds.overdue(SLOW);
+        read(SLOW, 1, Duration.ofMillis(1));
+        assertThat(osds.slow(SLOW)).as("it was only a pause").isFalse();
+    }
 }

@@ -122,6 +122,7 @@ class StripeReadMachineTest {
     @Test
     @DisplayName("S20: a read that may not be hedged goes on without a disk as soon as its OSD is known to be silent")
     void aSuspectedDiskIsDoneWithoutWhateverTheBudget() {
+        health.hedge = Duration.ofMillis(50).toNanos();
         StripeReadMachine machine = machine(Map.of(0, new CellRange(0, 10)), Set.of(), false);
         out.addAll(machine.start(0));
         long now = machine.nextWake();
@@ -159,11 +160,27 @@ class StripeReadMachineTest {
     }
 
     @Test
-    void withoutBudgetALateCellIsWaitedFor() {
-        StripeReadMachine machine = machine(ALL, Set.of(), false);
-        out.addAll(machine.start(0));
+    @DisplayName("S5: a disk that hangs has soon used up the budget, and must not hold each reader until its deadline then")
+    void withoutBudgetALateCellIsWaitedForUntilItIsOverdue() {
+        StripeReadMachine machine = machine(Map.of(0, new CellRange(0, 10)), Set.of(), false);
+        assertThat(machine.start(0)).hasSize(1);
         assertThat(machine.tick(CalmHealth.HEDGE)).isEmpty();
-        assertThat(machine.tick(machine.nextWake())).as("and again").isEmpty();
+        assertThat(machine.nextWake()).isEqualTo(Duration.ofMillis(100).toNanos());
+
+        out.addAll(machine.tick(machine.nextWake()));
+
+        assertThat(out).contains(new ReadAction.Overdue(TestCluster.disk(0)));
+        assertThat(fetches()).extracting(ReadAction.Fetch::index).containsExactly(1, 2, 3, 4);
+    }
+
+    @Test
+    void aDiskThatUsuallyTakesLongIsOverdueLater() {
+        health.hedge = Duration.ofMillis(150).toNanos();
+        StripeReadMachine machine = machine(Map.of(0, new CellRange(0, 10)), Set.of(), false);
+        assertThat(machine.start(0)).hasSize(1);
+        assertThat(machine.tick(machine.nextWake())).isEmpty();
+        assertThat(machine.tick(Duration.ofMillis(599).toNanos())).isEmpty();
+        assertThat(machine.tick(Duration.ofMillis(600).toNanos())).contains(new ReadAction.Overdue(TestCluster.disk(0)));
     }
 
     @Test
