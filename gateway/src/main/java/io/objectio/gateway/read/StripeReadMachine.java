@@ -41,6 +41,7 @@ final class StripeReadMachine {
     private static final class Shard {
         private final List<Source> sources;
         private int nextSource;
+        private int absentOn;
         private boolean inFlight;
         private long sending;
         private CellRange asked = new CellRange(0, 0);
@@ -122,7 +123,8 @@ final class StripeReadMachine {
             case ABSENT -> {
                 DiskId disk = shard.disk();
                 shard.nextSource++;
-                if (shard.exhausted()) {
+                // The next disk of a moving slot need not have it yet.
+                if (++shard.absentOn == shard.sources.size()) {
                     out.add(new ReadAction.Report(index, disk, answer));
                 }
             }

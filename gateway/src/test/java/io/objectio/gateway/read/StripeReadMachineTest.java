@@ -12,8 +12,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StripeReadMachineTest {
     private static final StripeLayout LAYOUT = new StripeLayout(4, 2, 1_000_000, 256 << 10);
@@ -201,5 +204,19 @@ class StripeReadMachineTest {
         assertThat(end).isInstanceOf(ReadAction.Finish.class);
         assertThat(fetches().stream().filter(fetch -> fetch.index() != 1))
                 .allMatch(fetch -> fetch.offset() == 0 && fetch.length() == 65_536);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNAVAILABLE, 0", "ABSENT, 1"})
+    @DisplayName("R9: a shard that is still to be rebuilt from a failed disk is not reported as missing on its next one")
+    void aShardOfAMovingSlotIsMissingOnlyWhereBothDisksSaySo(CellAnswer ofTheOldDisk, int reports) {
+        List<List<StripeReadMachine.Source>> sources = new ArrayList<>(sources(Set.of()));
+        sources.set(1, Stream.of(1, 9).map(disk -> new StripeReadMachine.Source(TestCluster.disk(disk), false)).toList());
+        StripeReadMachine machine = new StripeReadMachine(LAYOUT, 0, Map.of(1, new CellRange(0, 10)), sources, health, () -> false);
+        out.addAll(machine.start(0));
+        out.addAll(machine.answered(1, fetches().getLast().sending(), ofTheOldDisk, 0));
+        out.addAll(machine.answered(1, fetches().getLast().sending(), CellAnswer.ABSENT, 0));
+
+        assertThat(out).filteredOn(ReadAction.Report.class::isInstance).hasSize(reports);
     }
 }
