@@ -177,12 +177,14 @@ public final class MetaReporter implements AutoCloseable {
      */
     private void compareWithMap() {
         compareWhatIsFailedThereOnly();
+        // Asked before the reports too: one that is overtaken by the end of its comparison would fail the disk anew.
+        List<DiskId> wereCompared = disks.open().stream().map(store -> store.identity().disk()).filter(this::isBeingCompared).toList();
         for (DiskReport report : DiskReports.of(disks, self.osd(), fence.map())) {
             Optional<DiskRow> row = fence.map().flatMap(map -> map.disk(report.disk()));
             boolean differs = row.isPresent() && row.get().osd().equals(self.osd()) && row.get().incarnation().equals(report.incarnation())
                     && row.get().state() != report.state() && row.get().state() != io.objectio.common.cluster.DiskState.FAILED
                     && !(row.get().state() == io.objectio.common.cluster.DiskState.DRAINING && isSource(report));
-            if (differs && !isBeingCompared(report.disk())) {
+            if (differs && !wereCompared.contains(report.disk()) && !isBeingCompared(report.disk())) {
                 tell(new Mutation.DiskChanged(report.disk(), report.incarnation(), report.state(),
                         "the map has " + row.get().state() + (report.errorText().isEmpty() ? "" : ", here: " + report.errorText())));
             }

@@ -17,6 +17,7 @@ import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.common.time.ManualTime;
+import io.objectio.osd.disk.DiskCondition;
 import io.objectio.osd.segment.LogDamage;
 import io.objectio.osd.service.Disks;
 import io.objectio.osd.service.MemoryStore;
@@ -414,5 +415,18 @@ class MetaReporterTest {
         pass(60);
         assertThat(meta.addresses).hasSize(calls);
         assertThat(meta.addresses).isNotEmpty();
+    }
+
+    @Test
+    @DisplayName("S5: a comparison that ends while a new map is looked at does not fail its disk again")
+    void tellsNoFailureThatHasJustEnded() {
+        reporter.start();
+        store.hold(io.objectio.osd.disk.DiskState.FAILED, DiskCondition.COMPARING);
+        store.whileReported = () -> store.hold(io.objectio.osd.disk.DiskState.HEALTHY, "compared");
+
+        meta.publish(FakeMeta.map(2, List.of(row(DISK, "/d1", DiskState.HEALTHY))));
+        pass(1);
+
+        assertThat(meta.told(Mutation.DiskChanged.class)).isEmpty();
     }
 }

@@ -64,6 +64,8 @@ public final class MemoryStore implements DiskStore {
     public String stateCause = "";
     public boolean closed;
     public DiskPace pace = DiskPace.UNKNOWN;
+    /** What happens after a report has read the state. */
+    public Runnable whileReported = () -> {};
     public int ticks;
     public int generation;
     /** When set, answers deletions. */
@@ -339,7 +341,10 @@ public final class MemoryStore implements DiskStore {
     public void compared() { state = DiskState.HEALTHY; }
 
     @Override
-    public DiskPace pace() { return pace; }
+    public DiskPace pace() {
+        whileReported.run();
+        return pace;
+    }
 
     @Override
     public void slow(boolean now, String cause) {
