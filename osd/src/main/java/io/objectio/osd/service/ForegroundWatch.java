@@ -1,6 +1,7 @@
 package io.objectio.osd.service;
 
 import io.objectio.common.time.Ticker;
+import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Foreground;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,15 +26,19 @@ final class ForegroundWatch {
 
     ForegroundWatch(Ticker ticker) { this.ticker = ticker; }
 
-    /** Measures until the answer is there. */
+    /** Measures until the answer is there. What hung until its disk failed is no reason to rebuild that disk more slowly, and is left out. */
     <T> CompletableFuture<T> measured(CompletableFuture<T> answer) {
         long began = ticker.nanos();
         running.incrementAndGet();
-        return answer.whenComplete((_, _) -> ended(began));
+        return answer.whenComplete((response, _) -> {
+            running.decrementAndGet();
+            if (!(response instanceof OsdResponse.Refused(var reason, _) && reason == OsdResponse.Reason.DISK_FAILED)) {
+                ended(began);
+            }
+        });
     }
 
     private void ended(long began) {
-        running.decrementAndGet();
         long now = ticker.nanos();
         synchronized (this) {
             int place = (int) (count++ % KEPT);
