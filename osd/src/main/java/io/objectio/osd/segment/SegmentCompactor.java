@@ -159,7 +159,7 @@ public final class SegmentCompactor {
 
     /** Whether a segment is left, other than the one that goes, that is not newer than the tombstone's first writing. */
     private boolean mayStillHide(long leaving, long firstWrittenIn) {
-        return segments.known().headMap(firstWrittenIn, true).keySet().stream().anyMatch(segment -> segment != leaving);
+        return segments.oldestBesides(leaving).filter(oldest -> oldest <= firstWrittenIn).isPresent();
     }
 
     private Optional<Result> copy(SegmentScanner scanner, ShardId shard, IndexEntry entry) throws DiskIoException {

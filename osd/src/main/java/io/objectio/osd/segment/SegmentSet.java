@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -43,6 +44,8 @@ public final class SegmentSet implements AutoCloseable {
     /** Of the headers that were read or written since the start: 100 bytes or so for each 256 MiB of the disk. */
     private final Map<Long, PlaceSeed> seeds = new HashMap<>();
     private final LinkedHashMap<Long, Segment> open = new LinkedHashMap<>(16, 0.75f, true);
+    /** The sum of fileBytes: each look at the disk's state asks for it, and a large disk has tens of thousands. */
+    private long totalBytes;
 
     /** @param syncs how groups are to be made durable; NONE is a read-only one */
     public SegmentSet(DiskIo io, DiskLayout layout, DiskId disk, ClusterId cluster, Clock clock, RandomSource random, int maxOpen,
@@ -84,7 +87,9 @@ public final class SegmentSet implements AutoCloseable {
         }
     }
 
-    private synchronized void remember(long segment, long bytes) { fileBytes.put(segment, bytes); }
+    private synchronized void remember(long segment, long bytes) {
+        totalBytes += bytes - Objects.requireNonNullElse(fileBytes.put(segment, bytes), 0L);
+    }
 
     /** Sequences of all segments with their lengths, in order. */
     public synchronized NavigableMap<Long, Long> known() {
@@ -96,14 +101,13 @@ public final class SegmentSet implements AutoCloseable {
         return Optional.ofNullable(fileBytes.higherKey(sequence));
     }
 
-    /** Bytes of all segment files. */
-    public synchronized long totalBytes() {
-        long total = 0;
-        for (long bytes : fileBytes.values()) {
-            total += bytes;
-        }
-        return total;
+    /** The oldest segment but for that one. */
+    synchronized Optional<Long> oldestBesides(long sequence) {
+        return fileBytes.keySet().stream().filter(other -> other != sequence).findFirst();
     }
+
+    /** Bytes of all segment files. */
+    public synchronized long totalBytes() { return totalBytes; }
 
     /** Begins a segment of so many bytes. It is none, and a start removes its file, before {@link #add}. */
     SegmentDraft begin(long sequence, long bytes) throws DiskIoException {
@@ -118,7 +122,7 @@ public final class SegmentSet implements AutoCloseable {
         Segment segment = draft.finish(syncs == SyncMethod.DIRECT ? DiskIo.Mode.READ_WRITE_DIRECT : DiskIo.Mode.READ_WRITE_LARGE_DIRECT);
         segment.hold();
         synchronized (this) {
-            fileBytes.put(segment.sequence(), segment.fileBytes());
+            remember(segment.sequence(), segment.fileBytes());
             seeds.put(segment.sequence(), segment.seed());
             open.put(segment.sequence(), segment);
         }
@@ -270,7 +274,7 @@ public final class SegmentSet implements AutoCloseable {
         requireWritable("remove", sequence);
         Segment present;
         synchronized (this) {
-            fileBytes.remove(sequence);
+            totalBytes -= Objects.requireNonNullElse(fileBytes.remove(sequence), 0L);
             seeds.remove(sequence);
             present = open.remove(sequence);
         }

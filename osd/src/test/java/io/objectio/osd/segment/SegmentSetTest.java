@@ -96,4 +96,22 @@ class SegmentSetTest {
         disk.resume();
         assertThat(opening.get(20, TimeUnit.SECONDS)).isEmpty();
     }
+
+    @Test
+    void knowsItsBytesAndItsOldestAsSegmentsComeAndGo() throws DiskIoException {
+        disk.resume();
+        SegmentDraft draft = segments.begin(2, BYTES);
+        draft.fill(BYTES);
+        Segment second = segments.add(draft);
+        segments.truncate(second, BYTES / 2);
+        second.letGo();
+        assertThat(segments.totalBytes()).isEqualTo(BYTES + BYTES / 2);
+        assertThat(segments.oldestBesides(1)).contains(2L);
+        assertThat(segments.oldestBesides(2)).contains(1L);
+
+        segments.remove(1);
+
+        assertThat(segments.totalBytes()).isEqualTo(BYTES / 2);
+        assertThat(segments.oldestBesides(2)).isEmpty();
+    }
 }
