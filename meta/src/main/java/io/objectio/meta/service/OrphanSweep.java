@@ -49,8 +49,8 @@ final class OrphanSweep {
     static final int PAGE = 2_000;
     /** Marks of up to three rows each. */
     static final int SHARDS_PER_COMMAND = 200;
-    /** A pass remembers so many of a disk; what is more is counted and left to the next pass. */
-    private static final int MAX_REMEMBERED = 100_000;
+    /** A pass remembers so many of a disk; what is more is counted, and looked for again when these are condemned. */
+    static final int MAX_REMEMBERED = 10_000;
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final int CAP_PART = 100;
     private static final long CAP_BYTES = 1L << 30;
@@ -131,9 +131,9 @@ final class OrphanSweep {
         found.keySet().removeIf(disk -> wanted.test(disk.id()));
         ClusterMap map = door.view(MetaReader::map);
         for (DiskRow disk : map.disks()) {
-            boolean stopped = door.view(MetaReader::removalStopped).isPresent() || !door.timeCounts();
             Optional<String> address = map.osd(disk.osd()).map(OsdRow::address);
-            if (wanted.test(disk.id()) && !stopped && map.readable(disk.id()) && disk.state() != DiskState.FAILED && address.isPresent()) {
+            if (wanted.test(disk.id()) && !stopped() && map.readable(disk.id()) && disk.state() != DiskState.FAILED
+                    && address.isPresent()) {
                 pass(disk, address.get()).ifPresent(alarm -> found.put(disk, alarm));
             }
         }
@@ -147,7 +147,7 @@ final class OrphanSweep {
     private record Orphans(List<Command.Orphan> some, long unknown, long unknownBytes) {}
 
     private Optional<String> pass(DiskRow disk, String address) {
-        Optional<Orphans> counted = count(disk, address);
+        Optional<Orphans> counted = count(disk, address, Optional.empty());
         if (counted.isEmpty() || counted.get().some().isEmpty()) {
             return Optional.empty();
         }
@@ -159,25 +159,39 @@ final class OrphanSweep {
                     "%s %s has %,d shards of %,d MB that no row names, and %,d MB went in the last day: at most %,d MB a day go by themselves",
                     disk.osd(), disk.path(), orphans.unknown(), orphans.unknownBytes() / MB, before / MB, cap / MB));
         }
-        for (int from = 0; from < orphans.some().size(); from += SHARDS_PER_COMMAND) {
-            MutationAnswer answer = door.submit(new Command.CondemnOrphans(disk.id(), disk.incarnation(), cap,
-                    orphans.some().subList(from, Math.min(orphans.some().size(), from + SHARDS_PER_COMMAND))));
-            if (answer instanceof MutationAnswer.Refused(var error, var message)) {
-                log.warn("orphans were not condemned disk={} error={} message={}", disk.id(), error, message);
-                return Optional.empty();
-            }
+        List<Command.Orphan> some = orphans.some();
+        while (!some.isEmpty() && condemn(disk, some, cap) && some.size() == MAX_REMEMBERED && !stopped()) {
+            some = count(disk, address, Optional.of(some.getLast().shard())).map(Orphans::some).orElse(List.of());
         }
-        log.info("orphans condemned osd={} path={} shards={} bytes={}", disk.osd(), disk.path(), orphans.some().size(),
-                orphans.some().stream().mapToLong(Command.Orphan::bytes).sum());
         return Optional.empty();
     }
 
-    /** Empty if the disk did not say all. Every page is compared with a state that is read after it was listed. */
-    private Optional<Orphans> count(DiskRow disk, String address) {
+    private boolean stopped() { return door.view(MetaReader::removalStopped).isPresent() || !door.timeCounts(); }
+
+    /** False if the state refuses, which holds to the cap too. */
+    private boolean condemn(DiskRow disk, List<Command.Orphan> some, long cap) {
+        for (int from = 0; from < some.size(); from += SHARDS_PER_COMMAND) {
+            MutationAnswer answer = door.submit(new Command.CondemnOrphans(disk.id(), disk.incarnation(), cap,
+                    some.subList(from, Math.min(some.size(), from + SHARDS_PER_COMMAND))));
+            if (answer instanceof MutationAnswer.Refused(var error, var message)) {
+                log.warn("orphans were not condemned disk={} error={} message={}", disk.id(), error, message);
+                return false;
+            }
+        }
+        log.info("orphans condemned osd={} path={} shards={} bytes={}", disk.osd(), disk.path(), some.size(),
+                some.stream().mapToLong(Command.Orphan::bytes).sum());
+        return true;
+    }
+
+    /**
+     * All of a disk, or behind a shard as many as are remembered. Empty if the disk did not say that much. Every page is compared with a state that is read after it
+     * was listed.
+     */
+    private Optional<Orphans> count(DiskRow disk, String address, Optional<ShardId> behind) {
         List<Command.Orphan> some = new ArrayList<>();
         long count = 0;
         long bytes = 0;
-        Optional<ShardId> after = Optional.empty();
+        Optional<ShardId> after = behind;
         boolean more = true;
         while (more) {
             Message answer = rpc.call(address, new OsdRequest.ListShards(disk.id(), after, PAGE), DEADLINE).join();
@@ -199,7 +213,7 @@ final class OrphanSweep {
                     }
                 }
             }
-            more = further && !listed.isEmpty();
+            more = further && !listed.isEmpty() && (behind.isEmpty() || some.size() < MAX_REMEMBERED);
             after = listed.isEmpty() ? after : Optional.of(listed.getLast());
         }
         return Optional.of(new Orphans(some, count, bytes));

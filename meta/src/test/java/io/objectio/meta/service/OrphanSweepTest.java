@@ -68,6 +68,25 @@ class OrphanSweepTest {
         assertThat(sweep.alarm()).isEmpty();
     }
 
+    @Test
+    @DisplayName("D7: one pass condemns more than it can remember, and only after all of the disk was held against the cap")
+    void goesOnBehindWhatItRemembers() {
+        int orphans = 2 * OrphanSweep.MAX_REMEMBERED + 5;
+        for (int i = 0; i < orphans; i++) {
+            store(1, new ShardId(StateDriver.PG, driver.nextBlob(), 0), 1);
+        }
+        ShardId last = store(1, new ShardId(StateDriver.PG, driver.nextBlob(), 0), 20 * 1024 * MIB);
+        driver.renewSession();
+        sweep.pass(_ -> true);
+        assertThat(condemned(1)).isEmpty();
+
+        store(1, last, 1);
+        sweep.pass(_ -> true);
+
+        long condemnedBytes = driver.reading(reader -> reader.orphanBytes(StateDriver.disk(1)));
+        assertThat(condemnedBytes).isEqualTo(orphans + 1);
+    }
+
     /** A metadata answer of "unknown" for everything: nothing may be erased. */
     @Test
     void moreThanTheCapIsNotBelievedAndAnAlarmSaysSo() {
