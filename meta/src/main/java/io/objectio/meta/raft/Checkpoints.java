@@ -122,8 +122,8 @@ final class Checkpoints {
             if (same.isPresent()) {
                 Files.createLink(file, same.get());
             } else {
-                Files.copy(other.directory().resolve(entry.name()), file);
-                StableFiles.syncFile(file);
+                Path source = other.directory().resolve(entry.name());
+                StableFiles.copy(source, file, 0, Files.size(source));
             }
         }
         Files.copy(other.directory().resolve(MANIFEST), next.resolve(MANIFEST));

@@ -5,11 +5,9 @@ import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.protocol.wire.WireException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -129,7 +127,7 @@ public final class FolderCopy {
         if (scan.goodBytes() > have.bytes()) {
             synced.await(last.index());
             Path to = have.bytes() == 0 ? target.resolve("log.new") : open;
-            append(segment.file(), to, have.bytes(), scan.goodBytes());
+            StableFiles.copy(segment.file(), to, have.bytes(), scan.goodBytes());
             Files.move(to, open, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             written.put(segment.start(), new Written(scan.goodBytes(), last));
         }
@@ -137,21 +135,6 @@ public final class FolderCopy {
             Files.move(open, closed, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
         return last;
-    }
-
-    private static void append(Path from, Path to, long begin, long end) throws IOException {
-        try (FileChannel in = FileChannel.open(from, StandardOpenOption.READ);
-                FileChannel out = FileChannel.open(to, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            out.truncate(begin).position(begin);
-            for (long at = begin; at < end;) {
-                long moved = in.transferTo(at, end - at, out);
-                if (moved <= 0) {
-                    throw new IOException(from + " became shorter while it was copied");
-                }
-                at += moved;
-            }
-            out.force(true);
-        }
     }
 
     private static void dropBefore(Path log, long checkpoint) throws IOException {

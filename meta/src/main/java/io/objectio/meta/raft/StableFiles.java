@@ -14,7 +14,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Syncs of files and directories, and removal of whole directories. */
 final class StableFiles {
+    /** Clients' reads of the device wait for a sync: 24 ms when it was of a whole log segment. */
+    private static final int COPY_STEP_BYTES = 1 << 20;
+
     private StableFiles() {}
+
+    /** Makes the target end with the source's bytes from begin to end, at the same place and on stable storage; its name is not synced. */
+    static void copy(Path from, Path to, long begin, long end) throws IOException {
+        try (FileChannel in = FileChannel.open(from, StandardOpenOption.READ);
+                FileChannel out = FileChannel.open(to, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            out.truncate(begin).position(begin);
+            long at = begin;
+            do {
+                long moved = in.transferTo(at, Math.min(end - at, COPY_STEP_BYTES), out);
+                if (moved == 0 && at < end) {
+                    throw new IOException(from + " became shorter while it was copied");
+                }
+                at += moved;
+                out.force(true);
+            } while (at < end);
+        }
+    }
 
     static void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
