@@ -79,12 +79,16 @@ public final class FolderCopy {
      */
     public LogPosition refresh(Path copy) throws IOException {
         Path log = copy.resolve(RAFT).resolve(group.toString()).resolve(CURRENT);
-        if (!Files.isDirectory(log)) {
+        boolean anew = !Files.isDirectory(log);
+        if (anew) {
             // Of another group, if of any.
             StableFiles.deleteTree(copy);
             for (Path directory : List.of(copy, copy.resolve(RAFT), copy.resolve(RAFT).resolve(group.toString()), log)) {
                 StableFiles.createDirectory(directory);
             }
+        }
+        if (anew || written.isEmpty()) {
+            MemberFolder.makePrivate(copy);
         }
         Checkpoints here = new Checkpoints(copy.resolve(SNAPSHOTS), copy.resolve(SCRATCH));
         Checkpoints.Checkpoint checkpoint = new Checkpoints(member.resolve(SNAPSHOTS), member.resolve(SCRATCH)).list().stream().findFirst()

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -49,6 +50,7 @@ final class MemberFolder implements AutoCloseable {
 
     static MemberFolder open(Path root) throws IOException, StartRefused {
         StableFiles.createDirectories(root);
+        makePrivate(root);
         FileChannel channel = FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         @Nullable
         FileLock lock = null;
@@ -65,6 +67,16 @@ final class MemberFolder implements AutoCloseable {
             throw locked(root);
         }
         return new MemberFolder(root, channel, lock);
+    }
+
+    /** Log and state hold the secret keys of all accounts. Where the folder is not ours to change, that is said, and the store serves. */
+    static void makePrivate(Path root) {
+        try {
+            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+        } catch (IOException e) {
+            log.warn("the metadata holds secret keys; see to it that other users cannot read it folder={} cause=\"{}\"", root,
+                    e.toString());
+        }
     }
 
     /** Does it hold the identity of a member? Without opening it. */

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.raft.RaftMemberConfig.Begin;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +80,27 @@ class FolderCopyTest {
         assertThat(FolderCopy.lastOf(member)).isEqualTo(last);
         assertThat(FolderCopy.find(copy())).hasValueSatisfying(found -> assertThat(found.last()).isEqualTo(last));
         assertRestores(41);
+    }
+
+    @Test
+    void otherUsersCanReadTheSecretKeysNeitherInAMemberNorInItsCopy() throws Exception {
+        Path member = directory.resolve("member");
+        try (Members.Member running = Members.startAlone(member)) {
+            running.awaitReady();
+            put(running, 1);
+            running.raft().checkpoint().get(20, TimeUnit.SECONDS);
+            running.raft().folderCopy().refresh(copy());
+            assertThat(mode(member)).isEqualTo("rwx------");
+            assertThat(mode(copy())).isEqualTo("rwx------");
+
+            Files.setPosixFilePermissions(copy(), PosixFilePermissions.fromString("rwxr-xr-x"));
+            running.raft().folderCopy().refresh(copy());
+            assertThat(mode(copy())).as("one of an earlier build").isEqualTo("rwx------");
+        }
+    }
+
+    private static String mode(Path folder) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder));
     }
 
     /** Ratis gives the open segment another name; an instance of later does not trust what an earlier one has copied of it. */
