@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class StableFiles {
     /** Clients' reads of the device wait for a sync: 24 ms when it was of a whole log segment. */
     private static final int COPY_STEP_BYTES = 1 << 20;
+    /** A large file goes in larger steps, or a disk that turns would do little but sync. */
+    private static final int MAX_COPY_STEPS = 8;
 
     private StableFiles() {}
 
@@ -24,9 +26,10 @@ final class StableFiles {
         try (FileChannel in = FileChannel.open(from, StandardOpenOption.READ);
                 FileChannel out = FileChannel.open(to, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             out.truncate(begin).position(begin);
+            long step = Math.max(COPY_STEP_BYTES, Math.ceilDiv(end - begin, MAX_COPY_STEPS));
             long at = begin;
             do {
-                long moved = in.transferTo(at, Math.min(end - at, COPY_STEP_BYTES), out);
+                long moved = in.transferTo(at, Math.min(end - at, step), out);
                 if (moved == 0 && at < end) {
                     throw new IOException(from + " became shorter while it was copied");
                 }
