@@ -50,7 +50,6 @@ final class MemberFolder implements AutoCloseable {
 
     static MemberFolder open(Path root) throws IOException, StartRefused {
         StableFiles.createDirectories(root);
-        makePrivate(root);
         FileChannel channel = FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         @Nullable
         FileLock lock = null;

@@ -70,6 +70,8 @@ public final class RaftMember<R> implements AutoCloseable {
         boolean started = false;
         try {
             RunningMember<R> member = beginning.start(folder);
+            // Not sooner: a folder that is refused may be anybody's.
+            MemberFolder.makePrivate(config.directory());
             identity = Optional.of(member.identity());
             running = Optional.of(member);
             started = true;

@@ -99,6 +99,16 @@ class FolderCopyTest {
         }
     }
 
+    @Test
+    void aFolderThatIsRefusedKeepsItsMode() throws IOException {
+        Files.createFile(directory.resolve("somebody's file"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        assertThatThrownBy(() -> Members.startAlone(directory)).isInstanceOf(StartRefused.class);
+
+        assertThat(mode(directory)).isEqualTo("rwxr-xr-x");
+    }
+
     private static String mode(Path folder) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder));
     }
