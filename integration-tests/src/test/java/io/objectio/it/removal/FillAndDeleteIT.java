@@ -88,7 +88,8 @@ class FillAndDeleteIT {
             try (ExecutorService clients = Executors.newFixedThreadPool(40)) {
                 keys.forEach(key -> clients.execute(() -> put(client, key, 4096)));
             }
-            await().atMost(PATIENCE).until(() -> used(store).shards() % 6 == 0);
+            // The figures are those of the last heartbeats, which may be older than all of these.
+            await().atMost(PATIENCE).until(() -> used(store).bytes() >= keys.size() * 4096L * 6 / 4);
             Used full = used(store);
             assertThat(full.shards()).as("shards of 400 objects").isLessThan(400 * 6);
 
