@@ -1,7 +1,7 @@
 package io.objectio.gateway.cluster;
 
 /**
- * What is known of the way to one OSD: a host that loses its power closes no connection, so only its silence tells. It is silent from the moment on at
+ * What is known of the way to one OSD or disk: neither a host that loses its power nor a disk that hangs closes a connection, so only silence tells. It is silent from the moment on at
  * which it was asked something and answered nothing at all. Any thread.
  */
 final class Line {

@@ -43,6 +43,8 @@ public final class OsdClient implements DiskHealth {
      */
     private static final long MIN_SILENCE = 500 * MILLI;
     private static final long MAX_SILENCE = 800 * MILLI;
+    /** A disk that takes in no write for so long, or for its grace if that is more, is done without until it does. */
+    private static final long MIN_WRITE_SILENCE = 1_000 * MILLI;
     /** A single slow write is no reason to do without a disk; this many in a row are. */
     private static final int MAX_STRAGGLES = 3;
     /** Without samples a read waits this long for a disk; with samples never longer than MAX_HEDGE and never shorter than MIN_HEDGE. */
@@ -64,6 +66,8 @@ public final class OsdClient implements DiskHealth {
         /** Empty once it has given bytes again. */
         private volatile OptionalLong overdueAt = OptionalLong.empty();
         private volatile Line line = new Line();
+        /** Of its writes alone: where it hangs, its OSD still answers for other disks and out of the page cache. */
+        private final Line writeLine = new Line();
         private final AtomicInteger straggles = new AtomicInteger();
     }
 
@@ -91,19 +95,24 @@ public final class OsdClient implements DiskHealth {
         }
         long from = ticker.nanos();
         Line line = lines.computeIfAbsent(osd.get().id(), _ -> new Line());
-        of(request.disk()).line = line;
+        Seen row = of(request.disk());
+        row.line = line;
         line.asked(from);
+        boolean write = request instanceof OsdRequest.WriteCell;
+        if (write) {
+            row.writeLine.asked(from);
+        }
         CompletableFuture<Message> answer = rpc.call(osd.get().address(), request, deadline);
         return answer.whenComplete((response, failure) -> {
-            line.ended(response != null, ticker.nanos());
+            long now = ticker.nanos();
+            line.ended(response != null, now);
+            if (write) {
+                row.writeLine.ended(response instanceof OsdResponse.ShardDurable || response instanceof OsdResponse.CellReceived, now);
+            }
             if (response instanceof OsdResponse.CellData) {
-                long now = ticker.nanos();
-                Seen row = of(request.disk());
                 row.overdueAt = OptionalLong.empty();
                 answered(request.disk(), now - from, now, row.reads, allReads, seen -> seen.lateReads);
             } else if (response instanceof OsdResponse.ShardDurable) {
-                long now = ticker.nanos();
-                Seen row = of(request.disk());
                 row.straggles.set(0);
                 answered(request.disk(), now - from, now, row.writes, allWrites, seen -> seen.lateWrites);
             }
@@ -135,7 +144,12 @@ public final class OsdClient implements DiskHealth {
     @Override
     public boolean suspect(DiskId disk) {
         Seen row = seen.get(disk);
-        return row != null && ((row.suspected && row.suspectUntil - ticker.nanos() > 0) || silent(row));
+        return row != null && ((row.suspected && row.suspectUntil - ticker.nanos() > 0) || silent(row) || takesNoWrites(disk, row));
+    }
+
+    private boolean takesNoWrites(DiskId disk, Seen row) {
+        long silent = row.writeLine.silentNanos(ticker.nanos());
+        return silent > MIN_WRITE_SILENCE && silent > graceNanos(disk);
     }
 
     private boolean silent(Seen row) {

@@ -2,10 +2,13 @@ package io.objectio.gateway.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.buffer.Payload;
+import io.objectio.common.checksum.CrcList;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.Epoch;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.osd.OsdRequest;
@@ -16,6 +19,7 @@ import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
@@ -49,6 +53,14 @@ class SilentOsdTest {
         return calls.getLast();
     }
 
+    private CompletableFuture<Message> write(DiskId disk) {
+        ShardId shard = new ShardId(TestCluster.pg(0), new BlobId(SessionId.of(1, 1), 2), 0);
+        CompletableFuture<Message> _ = osds.call(
+                new OsdRequest.WriteCell(disk, shard, Epoch.of(1, 1), 1, 0, CrcList.of(1), Optional.empty(), Payload.empty()),
+                Duration.ofSeconds(15));
+        return calls.getLast();
+    }
+
     private void pass(Duration time) { now.addAndGet(time.toNanos()); }
 
     @Test
@@ -77,6 +89,30 @@ class SilentOsdTest {
         }
         slow.completeExceptionally(new RpcException(RpcException.Code.DEADLINE, "too late"));
         pass(Duration.ofMinutes(1));
+        assertThat(osds.suspect(SILENT)).isFalse();
+    }
+
+    @Test
+    @DisplayName("S24: a disk whose writes hang is suspected until it takes one in, whatever else its OSD answers")
+    void suspectsADiskThatTakesNoWrite() {
+        CompletableFuture<Message> hung = write(SILENT);
+        for (int millis = 400; millis < 10_000; millis += 400) {
+            pass(Duration.ofMillis(400));
+            read(SILENT).complete(ANSWER);
+            write(SILENT).complete(new OsdResponse.Refused(OsdResponse.Reason.BUSY, "its queue is full"));
+            assertThat(osds.suspect(SILENT)).as("after %d ms", millis).isEqualTo(millis > 1_000);
+        }
+        hung.complete(new OsdResponse.ShardDurable());
+
+        assertThat(osds.suspect(SILENT)).isFalse();
+    }
+
+    @Test
+    void trustsADiskThatIsBusyWithOneWrite() {
+        CompletableFuture<Message> _ = write(SILENT);
+        pass(Duration.ofSeconds(5));
+        write(SILENT).complete(new OsdResponse.CellReceived());
+
         assertThat(osds.suspect(SILENT)).isFalse();
     }
 }
