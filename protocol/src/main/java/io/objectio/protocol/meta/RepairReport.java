@@ -46,7 +46,7 @@ public final class RepairReport {
      * @param shards   of Check tasks: what became of each doubted shard
      */
     public record Ended(long lease, boolean progress, String cause, List<Shard> shards) {
-        /** The cause of a task that was given back unfinished. Part of the protocol; a leader that does not know it takes it for a failed try. */
+        /** The cause of a task that was given back unfinished, also to be planned anew. Part of the protocol; a leader that does not know it takes it for a failed try. */
         public static final String RECALLED = "repair was paused, or its limit lowered";
 
         public Ended { shards = List.copyOf(shards); }

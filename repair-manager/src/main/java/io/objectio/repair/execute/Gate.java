@@ -109,9 +109,20 @@ final class Gate {
         }
     }
 
+    /** All tasks are to tell what is done, and end. */
+    void recall() {
+        lock.lock();
+        try {
+            recalls++;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
-     * Grows with a pause, and when the limit falls below half. Tasks from before get no more calls through: theirs would be bursts, and meta would hear nothing of
-     * them for minutes.
+     * Tasks from before it last grew get no more calls through. It also grows with a pause, and when the limit falls below half: their calls would be bursts, and
+     * meta would hear nothing of them for minutes.
      */
     long recalls() {
         lock.lock();

@@ -6,7 +6,6 @@ import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.Finding;
-import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Reason;
@@ -79,7 +78,7 @@ final class Rebuilding {
         this.recalls = gate.recalls();
     }
 
-    /** Was a call left out for a pause or a lower limit? Then the task is to tell what is done, and end. */
+    /** Was a call left out for a {@link Gate#recalls recall}? Then the task is to tell what is done, and end. */
     boolean recalled() {
         return recalled;
     }
@@ -129,7 +128,9 @@ final class Rebuilding {
             Optional<Gate.Pass> pass = gate.enter(batch.disk(), call);
             if (pass.isEmpty()) {
                 recalled |= gate.recalled(call);
-                String why = recalled ? RepairReport.Ended.RECALLED : gate.banned(batch.disk()).orElse("the disk failed a moment ago");
+                String why = recalled
+                        ? "repair was paused or limited, or a disk fell ill"
+                        : gate.banned(batch.disk()).orElse("the disk failed a moment ago");
                 all(batch, new Outcome.NotNow(why), made);
             } else {
                 calls.add(call(batch, scheme, pass.get(), made));

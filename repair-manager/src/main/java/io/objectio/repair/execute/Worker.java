@@ -1,5 +1,6 @@
 package io.objectio.repair.execute;
 
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.LowPriority;
@@ -10,8 +11,10 @@ import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.repair.budget.RepairConfig;
+import io.objectio.repair.plan.RepairPlanner;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutorService;
@@ -29,6 +32,7 @@ public final class Worker implements AutoCloseable {
 
     private final NodeId node;
     private final long run;
+    private final OsdCalls osds;
     private final Tools tools;
     private final WorkerFigures figures = new WorkerFigures();
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(LowPriority.threads("repair-"));
@@ -38,12 +42,15 @@ public final class Worker implements AutoCloseable {
     private final List<RepairReport.Ended> ended = new ArrayList<>();
     private final Semaphore changed = new Semaphore(0);
     private volatile boolean inTouch;
+    /** As of the last report. */
+    private Optional<ClusterMap> known = Optional.empty();
 
     /** run: a number that no start of this node had before. meta and rpc stay the caller's. */
     public Worker(RepairConfig config, NodeId node, long run, MetaDoor meta, Rpc rpc, Ticker ticker) {
         this.node = node;
         this.run = run;
-        this.tools = new Tools(meta, rpc, config, new Gate(config, ticker), figures, new FailedTries(), new Detours(ticker), ticker);
+        this.osds = new OsdCalls(rpc);
+        this.tools = new Tools(meta, osds, config, new Gate(config, ticker), figures, new FailedTries(), new Detours(ticker), ticker);
     }
 
     public WorkerFigures figures() { return figures; }
@@ -114,11 +121,20 @@ public final class Worker implements AutoCloseable {
             ended.removeAll(telling);
         }
         tools.gate().limits(leased.limits().paused(), leased.limits().bytesPerSecond());
-        tools.meta().map(leased.mapEpoch());
+        see(tools.meta().map(leased.mapEpoch()));
         for (RepairTask task : leased.tasks()) {
             held.put(task.lease(), task);
             threads.execute(() -> work(task));
         }
+    }
+
+    /** Tasks that were planned with a disk that has fallen ill since would go on asking it, and keep what is more urgent now waiting. */
+    private void see(ClusterMap map) {
+        if (known.filter(before -> !before.epoch().equals(map.epoch()) && RepairPlanner.outdated(before, map)).isPresent()) {
+            tools.gate().recall();
+        }
+        known = Optional.of(map);
+        osds.giveUpOnDown(map);
     }
 
     private void work(RepairTask task) {

@@ -183,7 +183,7 @@ public final class RepairPlanner {
             }
             disks.stream().filter(map::readable).filter(disk -> address(disk).isPresent()).forEach(disk -> sources.add(place(index, disk)));
         }
-        sources.sort(Comparator.<Place>comparingInt(source -> reluctance(source.disk()))
+        sources.sort(Comparator.<Place>comparingInt(source -> reluctance(map, source.disk()))
                 .thenComparing(source -> targets.stream().noneMatch(target -> target.place().index() == source.index())));
         if (sources.stream().map(Place::index).distinct().count() < group.scheme().k()) {
             missingAtHome(blob, sources);
@@ -195,9 +195,14 @@ public final class RepairPlanner {
         return sources;
     }
 
+    /** May plans by the older map count on a disk that is ill or gone in the newer one? */
+    public static boolean outdated(ClusterMap older, ClusterMap newer) {
+        return older.disks().stream().anyMatch(disk -> reluctance(newer, disk.id()) > reluctance(older, disk.id()));
+    }
+
     /** Four shards from disks that are well come sooner than one from a disk that is slow or hangs (docs/decisions/0020). */
-    private int reluctance(DiskId disk) {
-        return switch (map.disk(disk).map(DiskRow::state).orElse(DiskState.AWAY)) {
+    private static int reluctance(ClusterMap map, DiskId disk) {
+        return switch (map.disk(disk).filter(_ -> map.readable(disk)).map(DiskRow::state).orElse(DiskState.AWAY)) {
             case HEALTHY, FULL, DRAINING -> 0;
             case SUSPECT -> 1;
             case FAILED, AWAY -> 2;

@@ -79,6 +79,7 @@ final class FakeCluster implements Rpc {
     final List<Integer> callSizes = new ArrayList<>();
     final List<Integer> advanceSizes = new ArrayList<>();
     final Set<Integer> refusing = new HashSet<>();
+    final Set<Integer> osdsDown = new HashSet<>();
     /** The two ends of a link that is cut: OSDs, or "worker". */
     final Set<String> cut = new HashSet<>();
     private final Set<Long> leases = new HashSet<>();
@@ -88,6 +89,7 @@ final class FakeCluster implements Rpc {
     int rebuilds;
     int shardsRead;
     long throttle;
+    Epoch mapEpoch = Epoch.of(1, 1);
     boolean replacesNothing;
     Predicate<Message> down = _ -> false;
 
@@ -226,7 +228,7 @@ final class FakeCluster implements Rpc {
             }
             tasks.forEach(task -> leases.add(task.lease()));
         }
-        return new MetaResponse.RepairLeased(Epoch.of(1, 1), tasks, List.of(), new MetaResponse.RepairLimits(false, throttle));
+        return new MetaResponse.RepairLeased(mapEpoch, tasks, List.of(), new MetaResponse.RepairLimits(false, throttle));
     }
 
     /** The worker died: its leases run out. */
@@ -235,12 +237,13 @@ final class FakeCluster implements Rpc {
     synchronized boolean idle() { return leases.isEmpty(); }
 
     ClusterMap map() {
-        List<OsdRow> osds = IntStream.rangeClosed(1, 4).mapToObj(n -> new OsdRow(new OsdId("osd" + n), "osd" + n, OsdState.UP)).toList();
+        List<OsdRow> osds = IntStream.rangeClosed(1, 4)
+                .mapToObj(n -> new OsdRow(new OsdId("osd" + n), "osd" + n, osdsDown.contains(n) ? OsdState.DOWN : OsdState.UP)).toList();
         List<DiskRow> disks = IntStream.rangeClosed(1, 8)
                 .mapToObj(n -> new DiskRow(disk(n), new OsdId("osd" + (n + 1) / 2), "/disk" + n, LIFE,
                         states.getOrDefault(n, DiskState.HEALTHY), 1000, FailureDomain.ofHost("host" + (n + 1) / 2)))
                 .toList();
-        return new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 1), osds, disks, List.of(group()));
+        return new ClusterMap(new ClusterId(1, 2), mapEpoch, osds, disks, List.of(group()));
     }
 
     private MetaResponse page(Optional<BlobId> after, int gone, int limit) {
