@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rebalance", description = "Moves good shards so that all disks are about equally full, as after new disks; what is missing anywhere comes first. start shows its plan first.", footer = {
+@Command(name = "rebalance", description = "Moves good shards so that they stand far apart and all disks are about equally full, as after new disks or the return of a host; what is missing anywhere comes first. start shows its plan first.", footer = {
         "", "Examples:", "  objectio-cli cluster rebalance start --dry-run", "  objectio-cli cluster rebalance status"})
 final class RebalanceCommand implements Callable<Integer> {
     private final Session session;

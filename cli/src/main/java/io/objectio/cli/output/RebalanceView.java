@@ -21,6 +21,11 @@ public record RebalanceView(AdminResponse.RebalanceIs rebalance) implements View
                         + Units.count(rebalance.moving()) + " under way, " + Units.bytes(rebalance.bytesLeft()) + " left"
                 : "REBALANCE: plan of " + Units.count(rebalance.moves()) + " moves, " + Units.bytes(rebalance.bytesLeft())
                         + "; each shard is read once and written once");
+        int open = rebalance.moves() - rebalance.done();
+        if (rebalance.begun() && open > 0 && rebalance.moving() == 0 && rebalance.bytesLeft() == 0) {
+            lines.add("Disks or groups have changed since the plan, so it ends without " + Units.counted(open, "move")
+                    + ". For a new one: objectio-cli cluster rebalance start");
+        }
         lines.add("");
         Table table = new Table().column("DISK", 11).column("HOLDS", 9).column("THEN", 9).column("OF", 9).column("OSD", 0);
         for (DiskShare disk : rebalance.disks()) {

@@ -94,4 +94,15 @@ class LayoutCommandsTest {
         assertThat(console.ask("cluster", "rebalance", "restart")).isEqualTo(2);
         assertThat(console.err).contains("start, status, stop");
     }
+
+    @Test
+    void aRebalanceThatRepairHasOvertakenSaysThatItIsOver() {
+        console.store.answer(new AdminRequest.ControlRebalance(RebalanceAction.STATUS, false),
+                new RebalanceIs(true, 70, 66, 0, 1000, List.of()), new RebalanceIs(true, 70, 66, 0, 0, List.of()));
+
+        console.ask("cluster", "rebalance", "status");
+        assertThat(console.out).doesNotContain("ends");
+        console.ask("cluster", "rebalance", "status");
+        assertThat(console.out).contains("it ends without 4 moves");
+    }
 }

@@ -2,6 +2,7 @@ package io.objectio.common.placement;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
@@ -16,16 +17,23 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Which good shards to move so that all disks are about equally full for their size. A pure function of the map and of what groups hold.
+ * Which good shards to move so that those of a group stand far apart, and all disks are about equally full for their size. A pure function of the map and of what groups hold.
  *
- * <p>Again and again a slot of the fullest disk goes to the emptiest one that may have it: the largest slot after which the pair is more even than
+ * <p>First, each group that is crowded, as repair leaves it after a host was away, gives a slot to the emptiest disk that is further from its others.
+ *
+ * <p>Then again and again a slot of the fullest disk goes to the emptiest one that may have it: the largest slot after which the pair is more even than
  * before. A group is moved once in a plan. It ends when the fullest and the emptiest disk differ by less than a tenth of the middle, or nothing helps.
+ * Shards come closer together only to relieve a disk that is short of room (docs/decisions/0026).
  */
 public final class RebalancePlanner {
     /** Nobody gains from a perfect balance, and each move is work for three disks. */
     private static final double EVEN_ENOUGH = 0.1;
     private static final int MAX_MOVES = 2_000;
+    /** Shares of a disk: it is filled up to the first to spread a group, and relieved by crowding one above the second. So no plan undoes the last. */
+    private static final double ROOMY = 0.7;
+    private static final double SHORT_OF_ROOM = 0.8;
 
+    private final ClusterMap map;
     private final ToLongFunction<PgId> shardBytes;
     private final Map<PgId, PgRow> groups = new LinkedHashMap<>();
     private final Map<DiskId, Long> bytes = new HashMap<>();
@@ -34,9 +42,10 @@ public final class RebalancePlanner {
     private final List<SlotMove> moves = new ArrayList<>();
 
     private RebalancePlanner(ClusterMap map, ToLongFunction<PgId> shardBytes) {
+        this.map = map;
         this.bounds = new SpreadBounds(map);
         this.shardBytes = shardBytes;
-        this.disks = map.disks().stream().filter(disk -> map.writable(disk.id()) && disk.capacityBytes() > 0).toList();
+        this.disks = map.disks().stream().filter(disk -> inService(map, disk) && disk.capacityBytes() > 0).toList();
         map.pgs().forEach(pg -> groups.put(pg.id(), pg));
         map.pgs().forEach(pg -> pg.slots().forEach(slot -> bytes.merge(slot.current(), shardBytes.applyAsLong(pg.id()), Long::sum)));
     }
@@ -44,10 +53,23 @@ public final class RebalancePlanner {
     /** shardBytes: of all shards of one slot of the group. */
     public static List<SlotMove> plan(ClusterMap map, ToLongFunction<PgId> shardBytes) {
         RebalancePlanner planner = new RebalancePlanner(map, shardBytes);
+        planner.spread();
         while (planner.moves.size() < MAX_MOVES && planner.step()) {
             // one move more
         }
-        return List.copyOf(planner.moves);
+        return planner.moves.stream().limit(MAX_MOVES).toList();
+    }
+
+    /** How many groups plans would spread further. */
+    public static int crowdedGroups(ClusterMap map, ToLongFunction<PgId> shardBytes) {
+        RebalancePlanner planner = new RebalancePlanner(map, shardBytes);
+        planner.spread();
+        return planner.moves.size();
+    }
+
+    /** Is the disk part of plans? One that is FULL only gives. */
+    public static boolean inService(ClusterMap map, DiskRow disk) {
+        return map.there(disk.id()) && disk.state() != DiskState.DRAINING;
     }
 
     /** What each disk holds when the moves are done. */
@@ -63,10 +85,32 @@ public final class RebalancePlanner {
 
     private double fill(DiskRow disk, long more) { return (double) (bytes.getOrDefault(disk.id(), 0L) + more) / disk.capacityBytes(); }
 
+    private void spread() {
+        for (PgRow pg : map.pgs()) {
+            List<DiskRow> own = pg.slots().stream().flatMap(slot -> map.disk(slot.current()).stream()).filter(disk -> inService(map, disk))
+                    .toList();
+            if (shardBytes.applyAsLong(pg.id()) > 0 && !pg.moving() && own.size() == pg.slots().size()) {
+                own.stream().sorted(byFill().reversed()).flatMap(from -> furtherApart(pg, own.indexOf(from), from).stream()).findFirst()
+                        .ifPresent(this::take);
+            }
+        }
+    }
+
+    private Optional<SlotMove> furtherApart(PgRow pg, int slot, DiskRow from) {
+        if (!bounds.crowded(pg, slot, from.id())) {
+            return Optional.empty();
+        }
+        long size = shardBytes.applyAsLong(pg.id());
+        List<DiskRow> others = TargetPlanner.others(map, pg, slot);
+        return disks.stream().filter(to -> TargetPlanner.lonelier(others, to.domain(), from.domain()) && fill(to, size) <= ROOMY)
+                .sorted(byFill()).filter(to -> bounds.mayTake(pg, slot, to.id())).findFirst()
+                .map(to -> new SlotMove(pg.id(), slot, from.id(), to.id()));
+    }
+
+    private Comparator<DiskRow> byFill() { return Comparator.<DiskRow>comparingDouble(disk -> fill(disk, 0)).thenComparing(DiskRow::id); }
+
     private boolean step() {
-        List<DiskRow> emptiestFirst = disks.stream()
-                .sorted(Comparator.<DiskRow>comparingDouble(disk -> fill(disk, 0)).thenComparing(DiskRow::id))
-                .toList();
+        List<DiskRow> emptiestFirst = disks.stream().sorted(byFill()).toList();
         if (emptiestFirst.size() < 2) {
             return false;
         }
@@ -91,9 +135,10 @@ public final class RebalancePlanner {
         long most = 0;
         for (PgRow pg : groups.values()) {
             long size = shardBytes.applyAsLong(pg.id());
-            boolean helps = size > most && fill(to, size) < fill(from, 0) && !pg.moving() && !pg.names(to.id());
+            boolean helps = size > most && fill(to, size) < fill(from, 0) && !pg.moving();
             for (int index = 0; helps && index < pg.slots().size(); index++) {
-                if (pg.slots().get(index).current().equals(from.id()) && allowed(pg, index, to)) {
+                if (pg.slots().get(index).current().equals(from.id()) && bounds.mayTake(pg, index, to.id())
+                        && (fill(from, 0) > SHORT_OF_ROOM || !crowds(pg, index, from, to))) {
                     best = Optional.of(new SlotMove(pg.id(), index, from.id(), to.id()));
                     most = size;
                 }
@@ -102,7 +147,9 @@ public final class RebalancePlanner {
         return best;
     }
 
-    private boolean allowed(PgRow pg, int slot, DiskRow to) { return !bounds.misplaced(pg, slot, to.id()); }
+    private boolean crowds(PgRow pg, int slot, DiskRow from, DiskRow to) {
+        return TargetPlanner.lonelier(TargetPlanner.others(map, pg, slot), from.domain(), to.domain());
+    }
 
     private void take(SlotMove move) {
         moves.add(move);

@@ -33,6 +33,11 @@ public final class SpreadBounds {
         return map.disk(on).filter(disk -> !of(pg.scheme()).allows(TargetPlanner.others(map, pg, slot), disk)).isPresent();
     }
 
+    /** May a good shard of the slot move to that disk now? */
+    public boolean mayTake(PgRow pg, int slot, DiskId disk) {
+        return map.writable(disk) && !pg.names(disk) && !misplaced(pg, slot, disk);
+    }
+
     /** Is there any host on which the shard would stand {@link TargetPlanner#furtherApart}? Mostly none, which is found out without a look at the disks. */
     public boolean crowded(PgRow pg, int slot, DiskId on) {
         if (hosts.isEmpty()) {

@@ -7,8 +7,13 @@ import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.placement.SlotMove.Stage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +24,28 @@ class RebalancePlannerTest {
         List<Double> fill = map.disks().stream().map(disk -> (double) bytes.getOrDefault(disk.id(), 0L) / disk.capacityBytes()).sorted()
                 .toList();
         return fill.getLast() - fill.getFirst();
+    }
+
+    private static ClusterMap after(ClusterMap map, List<SlotMove> moves) {
+        return DrainPlanner.after(map,
+                moves.stream().map(move -> new DrainPlanner.Move(move.pg(), move.slot(), move.from(), Optional.of(move.to()))).toList(),
+                Set.of());
+    }
+
+    /** After as many plans as find something to do. */
+    private static ClusterMap atRest(ClusterMap first, long slotBytes) {
+        ClusterMap map = first;
+        for (int plans = 0; plans < 5; plans++) {
+            map = after(map, RebalancePlanner.plan(map, _ -> slotBytes));
+        }
+        assertThat(RebalancePlanner.plan(map, _ -> slotBytes)).isEmpty();
+        return map;
+    }
+
+    private static List<Long> hostsOfEachGroup(ClusterMap map) {
+        return map.pgs().stream()
+                .map(pg -> pg.slots().stream().map(slot -> map.disk(slot.current()).orElseThrow().domain()).distinct().count())
+                .toList();
     }
 
     /** Groups that were made before the last host came, so that its disks hold nothing. */
@@ -39,10 +66,7 @@ class RebalancePlannerTest {
             assertThat(moves.stream().map(SlotMove::pg).distinct()).hasSameSizeAs(moves);
             assertThat(spread(map, RebalancePlanner.bytesAfter(map, RebalancePlannerTest::equal, moves)))
                     .isLessThan(spread(map, RebalancePlanner.bytesAfter(map, RebalancePlannerTest::equal, List.of())));
-            List<DrainPlanner.Move> done = moves.stream()
-                    .map(move -> new DrainPlanner.Move(move.pg(), move.slot(), move.from(), java.util.Optional.of(move.to()))).toList();
-            ClusterMap after = DrainPlanner.after(map, done, java.util.Set.of());
-            assertThat(new LayoutCheck(after, Topology.SCHEME, _ -> 1).without(Topology.host(1)).reads()).isTrue();
+            assertThat(new LayoutCheck(after(map, moves), Topology.SCHEME, _ -> 1).without(Topology.host(1)).reads()).isTrue();
         }
     }
 
@@ -53,10 +77,51 @@ class RebalancePlannerTest {
     }
 
     @Test
-    @DisplayName("disks that take no shards get none, and none are taken from them")
+    @DisplayName("disks that are drained get no shards")
     void usesOnlyDisksInService() {
         ClusterMap map = withANewHost(5).withDisks(disk -> Topology.host(5).test(disk) ? disk.withState(DiskState.DRAINING) : disk);
         List<DiskId> draining = map.disks().stream().filter(Topology.host(5)).map(DiskRow::id).toList();
         assertThat(RebalancePlanner.plan(map, RebalancePlannerTest::equal)).noneMatch(move -> draining.contains(move.to()));
+    }
+
+    @Test
+    @DisplayName("S4: after a host was away, one plan gives each group six hosts again")
+    void spreadsWhatRepairHasCrowded() {
+        ClusterMap map = withANewHost(6);
+        assertThat(RebalancePlanner.crowdedGroups(map, RebalancePlannerTest::equal)).isEqualTo(map.pgs().size());
+
+        ClusterMap after = after(map, RebalancePlanner.plan(map, RebalancePlannerTest::equal));
+
+        assertThat(hostsOfEachGroup(after)).containsOnly(6L);
+        assertThat(RebalancePlanner.crowdedGroups(after, RebalancePlannerTest::equal)).isZero();
+    }
+
+    @Test
+    @DisplayName("S4: a large host gets two shards of a group only where a small one is short of room, and keeps them")
+    void crowdsOnlyForRoom() {
+        ClusterMap map = Topology.hosts(1, 2, 2, 2, 2, 6).map();
+        long allOfADisk = map.disks().getFirst().capacityBytes() / map.pgs().size();
+
+        assertThat(hostsOfEachGroup(atRest(map, allOfADisk / 2))).containsOnly(6L);
+        assertThat(hostsOfEachGroup(atRest(map, allOfADisk))).containsOnly(5L, 6L);
+    }
+
+    @Test
+    @DisplayName("D7: full disks give shards to a new host")
+    void relievesFullDisks() {
+        ClusterMap map = withANewHost(7).withDisks(disk -> Topology.host(7).test(disk) ? disk : disk.withState(DiskState.FULL));
+
+        assertThat(RebalancePlanner.plan(map, RebalancePlannerTest::equal)).isNotEmpty().allMatch(move -> map.writable(move.to()));
+    }
+
+    @Test
+    void aMoveIsOvertakenWhenOneOfItsDisksIsGone() {
+        ClusterMap map = withANewHost(6);
+        SlotMove move = RebalancePlanner.plan(map, RebalancePlannerTest::equal).getFirst();
+        Function<DiskId, ClusterMap> without = id -> map.withDisks(disk -> disk.id().equals(id) ? disk.withState(DiskState.FAILED) : disk);
+
+        assertThat(Stream.of(map, after(map, List.of(move)), without.apply(move.from()), without.apply(move.to())))
+                .map(then -> move.stage(then, new SpreadBounds(then)))
+                .containsExactly(Stage.WAITING, Stage.DONE, Stage.OVERTAKEN, Stage.OVERTAKEN);
     }
 }

@@ -112,9 +112,9 @@ final class MovePlanning {
     private List<Command> better(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, Set<SlotMove> wanted, Map<DiskId, Integer> load) {
         int room = MAX_GOOD - (int) map.pgs().stream().filter(PgRow::moving).count();
         List<Command> commands = new ArrayList<>();
+        SpreadBounds bounds = new SpreadBounds(map);
         for (SlotMove move : wanted) {
-            boolean can = map.pg(move.pg()).filter(pg -> !pg.moving() && pg.slots().get(move.slot()).equals(Slot.of(move.from()))
-                    && !pg.names(move.to())).isPresent() && map.writable(move.to()) && map.there(move.from());
+            boolean can = map.pg(move.pg()).filter(pg -> !pg.moving()).isPresent() && move.stage(map, bounds) == SlotMove.Stage.WAITING;
             if (can && commands.size() < room && commands.stream().noneMatch(begun -> of(begun, move.pg()))) {
                 map.pg(move.pg()).ifPresent(
                         pg -> commands.add(new Command.BeginMove(pg.id(), move.slot(), move.from(), move.to(), pg.epoch())));
@@ -123,7 +123,6 @@ final class MovePlanning {
         if (!commands.isEmpty() || room <= 0 || wellPlaced.filter(map.epoch()::equals).isPresent()) {
             return commands;
         }
-        SpreadBounds bounds = new SpreadBounds(map);
         for (PgRow pg : map.pgs()) {
             boolean empty = losses.apply(pg).stream().allMatch(loss -> loss.pairs() == 0 && loss.garbage() == 0);
             for (int index = 0; index < pg.slots().size() && commands.size() < room && !pg.moving(); index++) {

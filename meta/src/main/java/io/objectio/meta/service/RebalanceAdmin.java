@@ -2,12 +2,12 @@ package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
-import io.objectio.common.cluster.PgRow;
-import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.placement.RebalancePlanner;
 import io.objectio.common.placement.SlotMove;
+import io.objectio.common.placement.SlotMove.Stage;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RebalancePlan;
 import io.objectio.meta.state.Counts;
@@ -20,12 +20,13 @@ import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.rpc.Message;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Moves good shards so that disks are equally full; only where an operator asks for it. Blocking: for virtual threads. */
+/** Moves good shards so that they stand far apart and disks are equally full; only where an operator asks for it. Blocking: for virtual threads. */
 final class RebalanceAdmin {
     private static final Logger log = LoggerFactory.getLogger(RebalanceAdmin.class);
 
@@ -47,7 +48,7 @@ final class RebalanceAdmin {
                     ? reads.view(reader -> shown(reader, now.moves(), !now.moves().isEmpty())).join()
                     : set(now.next(List.of()));
             case START -> {
-                List<SlotMove> moves = reads.view(reader -> RebalancePlanner.plan(cache.map(reader), shardBytes(reader))).join();
+                List<SlotMove> moves = reads.view(this::plan).join();
                 yield request.dryRun() || moves.isEmpty()
                         ? reads.view(reader -> shown(reader, moves, false)).join()
                         : set(now.next(moves));
@@ -62,39 +63,33 @@ final class RebalanceAdmin {
                 : reads.view(reader -> shown(reader, reader.rebalance().moves(), !reader.rebalance().moves().isEmpty())).join();
     }
 
-    private static ToLongFunction<PgId> shardBytes(MetaReader reader) {
-        Map<PgId, Counts.Load> load = reader.counts().groups();
-        Map<PgId, Integer> k = new java.util.HashMap<>();
-        reader.map().pgs().forEach(pg -> k.put(pg.id(), pg.scheme().k()));
-        return pg -> load.getOrDefault(pg, new Counts.Load(0, 0)).bytes() / k.getOrDefault(pg, 1);
+    /** Of all shards of one slot of a group. */
+    static ToLongFunction<PgId> shardBytes(ClusterMap map, Counts counts) {
+        return pg -> counts.groups().getOrDefault(pg, new Counts.Load(0, 0)).bytes() / map.pg(pg).map(row -> row.scheme().k()).orElse(1);
+    }
+
+    private List<SlotMove> plan(MetaReader reader) {
+        ClusterMap map = cache.map(reader);
+        return RebalancePlanner.plan(map, shardBytes(map, reader.counts()));
     }
 
     private RebalanceIs shown(MetaReader reader, List<SlotMove> moves, boolean begun) {
         ClusterMap map = cache.map(reader);
-        ToLongFunction<PgId> bytes = shardBytes(reader);
-        List<SlotMove> left = moves.stream().filter(move -> at(map, move).filter(slot -> !slot.equals(Slot.of(move.to()))).isPresent())
-                .toList();
-        int moving = (int) left.stream().filter(move -> at(map, move).filter(slot -> slot.equals(under(slot, move))).isPresent()).count();
-        List<SlotMove> waiting = left.stream().filter(move -> at(map, move).filter(Slot.of(move.from())::equals).isPresent()).toList();
+        ToLongFunction<PgId> bytes = shardBytes(map, reader.counts());
+        SpreadBounds bounds = new SpreadBounds(map);
+        Map<Stage, List<SlotMove>> stages = moves.stream().collect(Collectors.groupingBy(move -> move.stage(map, bounds)));
+        List<SlotMove> waiting = stages.getOrDefault(Stage.WAITING, List.of());
+        List<SlotMove> moving = stages.getOrDefault(Stage.MOVING, List.of());
         Map<DiskId, Long> now = RebalancePlanner.bytesAfter(map, bytes, List.of());
         Map<DiskId, Long> after = RebalancePlanner.bytesAfter(map, bytes, waiting);
-        return new RebalanceIs(begun, moves.size(), moves.size() - left.size(), moving,
-                left.stream().mapToLong(move -> bytes.applyAsLong(move.pg())).sum(),
-                map.disks().stream().filter(disk -> map.writable(disk.id())).sorted(LayoutAdmin.IN_ORDER)
+        return new RebalanceIs(begun, moves.size(), stages.getOrDefault(Stage.DONE, List.of()).size(), moving.size(),
+                Stream.concat(waiting.stream(), moving.stream()).mapToLong(move -> bytes.applyAsLong(move.pg())).sum(),
+                map.disks().stream().filter(disk -> RebalancePlanner.inService(map, disk)).sorted(LayoutAdmin.IN_ORDER)
                         .map(disk -> share(disk, now, after)).toList());
     }
 
     private static AdminResponse.DiskShare share(DiskRow disk, Map<DiskId, Long> now, Map<DiskId, Long> after) {
         return new AdminResponse.DiskShare(disk.osd(), disk.path(), disk.capacityBytes(), now.getOrDefault(disk.id(), 0L),
                 after.getOrDefault(disk.id(), 0L));
-    }
-
-    private static Optional<Slot> at(ClusterMap map, SlotMove move) {
-        return map.pg(move.pg()).map(PgRow::slots).filter(slots -> move.slot() < slots.size()).map(slots -> slots.get(move.slot()));
-    }
-
-    /** The slot in that move, wherever its cursor is. */
-    private static Slot under(Slot slot, SlotMove move) {
-        return new Slot(move.to(), Optional.of(move.from()), slot.settled());
     }
 }

@@ -287,4 +287,14 @@ class MovePlanningTest {
         assertThat(plan(0)).singleElement()
                 .isInstanceOfSatisfying(Command.BeginMove.class, begin -> assertThat(begin.to()).isEqualTo(disk(8)));
     }
+
+    @Test
+    @DisplayName("S4: an old plan of a rebalance puts no third shard into a rack")
+    void anOvertakenMoveIsNotMade() {
+        gone = 0;
+        racks = List.of("a", "a", "b", "b", "c", "c", "a", "a");
+        wanted = Set.of(new SlotMove(PG, 2, disk(3), disk(7)));
+
+        assertThat(plan(0)).isEmpty();
+    }
 }
