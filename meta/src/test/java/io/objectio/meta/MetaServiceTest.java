@@ -26,6 +26,7 @@ import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
+import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.RpcPeer;
 import io.objectio.protocol.rpc.memory.MemoryRpc;
@@ -276,6 +277,7 @@ class MetaServiceTest {
             assertThat(fixture.ask(node.address(), new AdminRequest.GetClusterStatus()))
                     .isInstanceOfSatisfying(AdminResponse.ClusterStatus.class, status -> {
                         assertThat(status.repairPaused()).isFalse();
+                        assertThat(status.noRepairManager()).as("a new leader misses nobody").isFalse();
                         assertThat(status.removalStopped()).isEmpty();
                     });
             fixture.ask(node.address(), new AdminRequest.RepairControl(AdminRequest.RepairAction.PAUSE, 0));
@@ -301,6 +303,22 @@ class MetaServiceTest {
             assertThat(fixture.ask(node.address(), new AdminRequest.ListDisks(Optional.of(new OsdId("osd9")))))
                     .isInstanceOfSatisfying(MetaResponse.Failed.class,
                             failed -> assertThat(failed.error()).isEqualTo(MetaError.NO_SUCH_OSD));
+        }
+    }
+
+    @Test
+    void clusterStatusMissesARepairManagerUntilOneReports() throws Exception {
+        try (NodeFixture.Node node = fixture.startAlone(directory,
+                MetaServiceConfig.DEFAULT.withHeartbeatTimeout(Duration.ofMillis(400)))) {
+            Callable<Boolean> missed = () -> ((AdminResponse.ClusterStatus) fixture.ask(node.address(),
+                    new AdminRequest.GetClusterStatus()))
+                    .noRepairManager();
+            await("it is missed", missed);
+
+            RepairReport.Figures none = new RepairReport.Figures(1, 0, 0, 0, 0, 0, 0, List.of(), "", new RepairReport.Brakes(0, 0));
+            fixture.ask(node.address(), new MetaRequest.LeaseRepair(new NodeId("repair1"), none, List.of(), List.of(), 0));
+
+            assertThat(missed.call()).isFalse();
         }
     }
 }

@@ -34,6 +34,11 @@ record Problem(boolean urgent, String what, String next) {
         if (status.repairPaused()) {
             problems.add(new Problem(false, "Repair is paused: shards that are lost are not made anew.", "objectio-cli repair resume"));
         }
+        if (status.noRepairManager()) {
+            problems.add(new Problem(false,
+                    "No repair manager is in touch with the metadata leader: shards that are lost are not made anew.",
+                    isStandalone(status) ? "look at the store's log" : "start one (systemctl start objectio-repair), or look at its log"));
+        }
         status.removalStopped().ifPresent(why -> problems.add(new Problem(false,
                 "Nothing is removed, and deleted objects keep their space: " + why + ".",
                 "objectio-cli gc status; where verify --full finds nothing wrong: objectio-cli gc resume")));
@@ -106,7 +111,9 @@ record Problem(boolean urgent, String what, String next) {
                         + ": repair status, then osd remove " + osd.id());
     }
 
-    private static String whenRepaired(ClusterStatus status) { return status.repairPaused() ? "after repair resume" : "by themselves"; }
+    private static String whenRepaired(ClusterStatus status) {
+        return status.repairPaused() ? "after repair resume" : status.noRepairManager() ? "once a repair manager runs" : "by themselves";
+    }
 
     private static Optional<Problem> disk(Disk disk) {
         String which = "Disk " + disk.path() + " of " + disk.osd() + " is " + disk.state()
@@ -137,12 +144,18 @@ record Problem(boolean urgent, String what, String next) {
                         "they are rebuilt " + whenRepaired(status) + ": objectio-cli repair status --watch"));
     }
 
-    /** Disks that somebody empties are no problem, and worth a line. */
+    /** What is no problem, and worth a line. */
     static List<String> notes(ClusterStatus status) {
         long draining = status.disks().stream().filter(disk -> disk.state() == DiskState.DRAINING).count();
-        return draining == 0
-                ? List.of()
-                : List.of("Being emptied: " + Units.counted(draining, "disk") + ", see objectio-cli osd drain-status");
+        List<String> notes = new ArrayList<>();
+        if (draining > 0) {
+            notes.add("Being emptied: " + Units.counted(draining, "disk") + ", see objectio-cli osd drain-status");
+        }
+        if (status.crowdedGroups() > 0) {
+            notes.add("Shards of " + Units.counted(status.crowdedGroups(), "group")
+                    + " share hosts or racks without need; to spread them: objectio-cli cluster rebalance start");
+        }
+        return notes;
     }
 
     Fields json() { return new Fields().put("urgent", urgent).put("what", what).put("next", next); }

@@ -8,6 +8,7 @@ import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.Writability;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
+import io.objectio.common.placement.RebalancePlanner;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.command.Command;
@@ -191,7 +192,8 @@ final class AdminService implements AutoCloseable {
         return new AdminResponse.ClusterStatus(map.cluster().toString(), osds(map), disks(reader, map), groupReport.own(), map.pgs().size(),
                 (int) writable,
                 (int) degraded, counts.buckets(), counts.objects(), counts.bytes(), counts.missing(), counts.lost(),
-                reader.repairSettings().paused(), reader.removalStopped());
+                reader.repairSettings().paused(), reader.removalStopped(), heartbeats.ledForATimeout(ticker.nanos()) && desk.workers() == 0,
+                RebalancePlanner.crowdedGroups(map, RebalanceAdmin.shardBytes(map, counts)));
     }
 
     private Message listUsers(MetaReader reader) {

@@ -29,6 +29,7 @@ final class Heartbeats {
     private final Duration timeout;
     private final Map<OsdId, Heard> heard = new HashMap<>();
     private long leadingSince;
+    private boolean leads;
 
     Heartbeats(Duration timeout) { this.timeout = timeout; }
 
@@ -36,6 +37,15 @@ final class Heartbeats {
     synchronized void begin(long now) {
         heard.clear();
         leadingSince = now;
+        leads = true;
+    }
+
+    /** This node does not lead. */
+    synchronized void end() { leads = false; }
+
+    /** Has everybody who runs had the time to find this leader? */
+    synchronized boolean ledForATimeout(long now) {
+        return leads && silent(leadingSince, now);
     }
 
     /** Is it the first time that this leader hears of the OSD? */

@@ -75,6 +75,7 @@ final class LeaderWork {
         GroupStatus status = metaLog.member().status();
         if (!status.ready()) {
             ledTerm = -1;
+            heartbeats.end();
             try (MetaReader reader = metaLog.read()) {
                 return reader.initialised();
             }

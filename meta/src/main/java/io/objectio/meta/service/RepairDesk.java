@@ -138,6 +138,9 @@ final class RepairDesk {
 
     // ---- figures for operators
 
+    /** Repair managers that were heard of lately. */
+    synchronized int workers() { return rates.workers(ticker.nanos()); }
+
     synchronized List<Finding> openFindings() {
         if (open.size() > 0) {
             reign();

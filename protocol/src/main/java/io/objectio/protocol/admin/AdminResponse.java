@@ -43,11 +43,12 @@ public sealed interface AdminResponse extends Message {
 
     /**
      * missing.get(n): blobs (as owners count them) with n shards missing, n = 0..m; lost: with fewer than k good. removalStopped: why nothing is
-     * removed; empty where removal goes on.
+     * removed; empty where removal goes on. noRepairManager: the leader has heard of none for a while. crowdedGroups: whose shards a rebalance would
+     * put further apart.
      */
     record ClusterStatus(String cluster, List<Osd> osds, List<Disk> disks, MetaStatus meta, int placementGroups, int writableGroups,
             int degradedGroups, long buckets, long objects, long bytes, List<Long> missing, long lost, boolean repairPaused,
-            Optional<String> removalStopped) implements AdminResponse {
+            Optional<String> removalStopped, boolean noRepairManager, int crowdedGroups) implements AdminResponse {
         public ClusterStatus {
             osds = List.copyOf(osds);
             disks = List.copyOf(disks);
@@ -259,7 +260,7 @@ public sealed interface AdminResponse extends Message {
      *
      * @param begun     whether they are wanted, or only planned
      * @param moves     in all; done and moving of them; one is a slot of a placement group
-     * @param bytesLeft of those that are not done
+     * @param bytesLeft of those that are not done and can still be made
      */
     record RebalanceIs(boolean begun, int moves, int done, int moving, long bytesLeft, List<DiskShare> disks) implements OfLayout {
         public RebalanceIs { disks = List.copyOf(disks); }
