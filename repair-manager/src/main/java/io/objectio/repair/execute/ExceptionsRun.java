@@ -73,7 +73,8 @@ final class ExceptionsRun implements TaskRun {
         }
         return told > 0 || more
                 ? Result.done()
-                : Result.waits(cause.isEmpty() ? "no disk is there that these shards could go to" : cause);
+                : Result.waits(
+                        cause.isEmpty() ? "nothing can be moved now" : cause);
     }
 
     /** The last blob that was worked on, if the turn has ended before the page. */

@@ -30,7 +30,7 @@ public record BlobPlan(RepairBlob blob, List<Place> sources, boolean away, List<
         ADVANCE,
         /** An exception row closes or changes. */
         PLACE,
-        /** The state names a disk whose copy is damaged or gone, and is to name this one instead. */
+        /** The state names a disk whose copy is damaged, gone or in the way, and is to name this one instead. */
         REPLACE,
         /** Nobody: the shard is where it should be, it was only not good there. */
         MEND

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * its slot moves, the cursor is before the blob      the slot's new disk (told by the cursor)
  * MISSING, or elsewhere and not readable there       the slot's disk; if that takes nothing now, a stand-in
  * elsewhere and readable                             the slot's disk, if that takes it: it goes home
+ * the same, it cannot go home and is in the way      another stand-in
  * doubted (read and found bad)                       where it is; if that takes nothing now, as if it were MISSING
  * asked for, its disk is gone and its slot moves     the slot's new disk, ahead of the cursor
  * </pre>
@@ -143,16 +144,30 @@ public final class RepairPlanner {
         }
         if (map.writable(home) && !holdsOther(blob, index, home)) {
             targets.add(new Target(place(index, home), purpose));
-        } else if (!readable) {
-            Optional<DiskId> standIn = standIn(blob, index, taken, targets);
+        } else if (!readable || inTheWay(blob, index)) {
+            Optional<DiskId> standIn = standIn(blob, index, readable, taken, targets);
             standIn.ifPresent(disk -> {
                 taken.add(disk);
-                targets.add(new Target(place(index, disk), purpose));
+                targets.add(new Target(place(index, disk), readable ? Purpose.REPLACE : purpose));
             });
-            if (standIn.isEmpty()) {
+            if (standIn.isEmpty() && !readable) {
                 stuck.add(new Stuck(index, "disk " + path(home) + " takes nothing now, and no other disk is free of this blob"));
             }
         }
+    }
+
+    /**
+     * Is its stand-in being drained, or is it the first of a ring of shards that each stand on the home of another? Slots that move to the disks that stood
+     * in for them make such rings, and as no disk takes two shards of a blob, none of them could ever go home.
+     */
+    private boolean inTheWay(RepairBlob blob, int index) {
+        List<DiskId> homes = group.slots().stream().map(Slot::current).toList();
+        int displaced = index;
+        int steps = 0;
+        do {
+            displaced = place(blob, displaced).map(homes::indexOf).orElse(-1);
+        } while (displaced > index && ++steps < homes.size());
+        return displaced == index || place(blob, index).flatMap(map::disk).filter(disk -> disk.state() == DiskState.DRAINING).isPresent();
     }
 
     private void planMending(RepairBlob blob, int index, Slot slot, Optional<Elsewhere> elsewhere, Set<DiskId> taken, List<Target> targets,
@@ -262,9 +277,9 @@ public final class RepairPlanner {
 
     /**
      * A disk that takes shards and has nothing to do with the blob: where each failure domain keeps to its bound if there is one, then on the host that has the fewest
-     * of its shards; which one, the blob decides.
+     * of its shards; which one, the blob decides. A shard that is good goes nowhere beyond the bound.
      */
-    private Optional<DiskId> standIn(RepairBlob blob, int index, Set<DiskId> taken, List<Target> targets) {
+    private Optional<DiskId> standIn(RepairBlob blob, int index, boolean good, Set<DiskId> taken, List<Target> targets) {
         Map<String, Integer> onHost = new HashMap<>();
         taken.forEach(disk -> map.disk(disk).ifPresent(row -> onHost.merge(host(row), 1, Integer::sum)));
         List<DiskRow> others = Stream.concat(
@@ -277,7 +292,7 @@ public final class RepairPlanner {
                 .min(Comparator.<DiskRow, Boolean>comparing(row -> !bound.allows(others, row))
                         .thenComparingInt(row -> onHost.getOrDefault(host(row), 0))
                         .thenComparingLong(row -> lot(row.id(), id.counter())))
-                .map(DiskRow::id);
+                .filter(row -> !good || bound.allows(others, row)).map(DiskRow::id);
     }
 
     private static String host(DiskRow row) { return row.domain().datacenter() + "/" + row.domain().rack() + "/" + row.domain().host(); }

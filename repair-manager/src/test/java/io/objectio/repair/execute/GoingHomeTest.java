@@ -1,0 +1,80 @@
+package io.objectio.repair.execute;
+
+import static io.objectio.repair.execute.FakeCluster.PG;
+import static io.objectio.repair.execute.FakeCluster.blob;
+import static io.objectio.repair.execute.FakeCluster.disk;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.cluster.DiskState;
+import io.objectio.common.id.DiskId;
+import io.objectio.common.id.ShardId;
+import io.objectio.protocol.meta.RepairTask;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first three shards of a blob, whose homes are disks 1 to 3, stand elsewhere. */
+class GoingHomeTest {
+    private final FakeCluster cluster = new FakeCluster(1, 0);
+
+    private void standOn(int... disks) {
+        cluster.put(1);
+        for (int index = 0; index < disks.length; index++) {
+            if (disks[index] != index + 1) {
+                ShardId shard = new ShardId(PG, blob(1), index);
+                cluster.on(disk(index + 1)).remove(shard);
+                cluster.on(disk(disks[index])).add(shard);
+                cluster.blobs.get(blob(1)).put(index, Optional.of(disk(disks[index])));
+            }
+        }
+    }
+
+    private List<DiskId> places() { return IntStream.range(0, 6).mapToObj(index -> cluster.place(blob(1), index).orElseThrow()).toList(); }
+
+    private void repair() throws Exception {
+        for (int turn = 1; turn <= 8; turn++) {
+            new ExceptionsRun(new RepairTask.Exceptions(turn, 2, PG, 0), cluster.tools(), new ConcurrentHashMap<>()).run();
+            assertThat(places()).doesNotHaveDuplicates();
+            assertThat(cluster.lacking()).isEmpty();
+        }
+        assertThat(cluster.problems).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1, 3, 3", "1, 3, 2, 3", "2, 3, 1, 4", "3, 1, 2, 4", "2, 3, 7, 3", "7, 3, 2, 4"})
+    @DisplayName("S25: shards on each other's homes get home, a ring of them for one copy more")
+    void allGetHome(int first, int second, int third, int copies) throws Exception {
+        standOn(first, second, third);
+
+        repair();
+
+        assertThat(places()).startsWith(disk(1), disk(2), disk(3));
+        assertThat(cluster.shardsRead).isEqualTo(4 * copies);
+    }
+
+    @Test
+    void aRingStaysWhereNoDiskIsFree() throws Exception {
+        standOn(2, 1);
+        cluster.osdsDown.add(4);
+
+        repair();
+
+        assertThat(cluster.rebuilds).isZero();
+    }
+
+    @Test
+    void aStandInIsDrainedThoughTheHomeIsFull() throws Exception {
+        standOn(7);
+        cluster.states.put(1, DiskState.FULL);
+        cluster.states.put(7, DiskState.DRAINING);
+
+        repair();
+
+        assertThat(places()).startsWith(disk(8));
+    }
+}
