@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -97,12 +98,19 @@ final class MemberFolder implements AutoCloseable {
         }
     }
 
+    /** A fiftieth, up to a GiB. Well below the twentieth that shards leave free on the same disk: only a store that starts can delete objects. */
+    private static long freeAtStart(long totalBytes) {
+        return Math.clamp(totalBytes / 50, RaftSettings.LEAST_FREE_AT_START, 1L << 30);
+    }
+
     /** A log that cannot be written ends its member, so none starts that soon would. */
     void refuseWithoutSpace() throws IOException, StartRefused {
-        long free = Files.getFileStore(root).getUsableSpace();
-        if (free < RaftSettings.FREE_AT_START) {
+        FileStore disk = Files.getFileStore(root);
+        long free = disk.getUsableSpace();
+        long needed = freeAtStart(disk.getTotalSpace());
+        if (free < needed) {
             throw new StartRefused(ExitCode.REFUSED, "The disk under the metadata folder " + root + " has " + (free >> 20)
-                    + " MiB of free space, and a metadata node starts with " + (RaftSettings.FREE_AT_START >> 20)
+                    + " MiB of free space, and a metadata node starts with " + (needed >> 20)
                     + " at least. Make space there and start it again.");
         }
     }

@@ -22,7 +22,8 @@ final class RaftSettings {
     private static final SizeInBytes ENTRY_LIMIT = SizeInBytes.valueOf("4MB");
     private static final SizeInBytes WRITE_BUFFER = SizeInBytes.valueOf((4L << 20) + (64 << 10));
     private static final TimeDuration NEVER = TimeDuration.valueOf(3650, TimeUnit.DAYS);
-    static final long FREE_AT_START = 1L << 30;
+    /** Four of the steps in which the log takes space. */
+    static final long LEAST_FREE_AT_START = 16L << 20;
     static final long SNAPSHOT_ENTRIES = 100_000;
 
     private RaftSettings() {}
@@ -64,7 +65,7 @@ final class RaftSettings {
         RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
         RaftServerConfigKeys.setRemovedGroupsDir(properties, folder.resolve("removed").toFile());
         // Refuses to start on a full disk instead of failing later; MemberFolder says it first, in words.
-        RaftServerConfigKeys.setStorageFreeSpaceMin(properties, SizeInBytes.valueOf(FREE_AT_START));
+        RaftServerConfigKeys.setStorageFreeSpaceMin(properties, SizeInBytes.valueOf(LEAST_FREE_AT_START));
     }
 
     private static void log(RaftProperties properties) {
