@@ -103,7 +103,8 @@ final class SimMover {
             BlobRow row = world.any(rows);
             int index = random.nextInt(pg.slots().size());
             DiskId from = SimClaims.places(pg, row, index).stream().findFirst().orElse(Slot.NOWHERE);
-            place(pg.id(), row, index, pg.slots().get(index).moving(), placed -> new Mutation.ShardReplaced(placed, from));
+            place(pg.id(), row, index, pg.slots().get(index).moving() && random.nextInt(2) == 0,
+                    placed -> new Mutation.ShardReplaced(placed, from));
         }
     }
 

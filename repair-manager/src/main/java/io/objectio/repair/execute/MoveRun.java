@@ -115,17 +115,18 @@ final class MoveRun implements TaskRun {
             BlobId last)
             throws OutOfReachException, InterruptedException {
         PgRow group = page.group();
-        Placing.tell(tools.meta(), map, plans, made, page);
+        Set<ShardId> elsewhere = Placing.tell(tools.meta(), map, plans, made, page);
+        rebuilt += elsewhere.size();
         Placing.reportDamaged(tools.meta(), made.values());
         boolean advanced = false;
-        Set<BlobId> told = new HashSet<>();
+        Set<BlobId> told = new HashSet<>(elsewhere.stream().map(ShardId::blob).toList());
         for (int index = 0; index < group.slots().size(); index++) {
             Slot slot = group.slots().get(index);
             if (slot.moving() && slot.settled().filter(cursor -> last.compareTo(cursor) <= 0).isEmpty()) {
                 advanced |= advance(map, page, index, plans, made, last, told);
             }
         }
-        plans.stream().filter(plan -> told.contains(plan.blob().row().blob()) && whole(plan, made))
+        plans.stream().filter(plan -> told.contains(plan.blob().row().blob()) && lacked(map, group, plan) && whole(plan, made))
                 .forEach(plan -> tools.figures().whole(plan.blob().owners()));
         return advanced ? Turn.AGAIN : Turn.STUCK;
     }
@@ -168,14 +169,25 @@ final class MoveRun implements TaskRun {
         }
     }
 
-    /** Empty where the slot had nothing to do for the blob. */
+    /** Empty where the slot had nothing to do for the blob, or its shard is on a stand-in now. */
     private static Optional<Outcome> outcome(BlobPlan plan, int index, Map<ShardId, Rebuilding.Made> made) {
         for (BlobPlan.Target target : plan.targets()) {
-            if (target.place().index() == index && target.purpose() == Purpose.ADVANCE) {
-                return Optional.of(Placing.outcome(plan, index, made));
+            if (target.place().index() == index && target.purpose() != Purpose.PLACE) {
+                return Optional.of(Placing.outcome(plan, index, made))
+                        .filter(outcome -> target.purpose() == Purpose.ADVANCE || !(outcome instanceof Outcome.Durable));
             }
         }
         return plan.stuck().stream().filter(one -> one.index() == index).<Outcome>map(one -> new Outcome.NotNow(one.why())).findFirst();
+    }
+
+    /** What a drain or a rebalance moves was whole before. */
+    private static boolean lacked(ClusterMap map, PgRow group, BlobPlan plan) {
+        for (BlobPlan.Target target : plan.targets()) {
+            if (RepairPlanner.place(group, plan.blob(), target.place().index()).filter(map::there).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean whole(BlobPlan plan, Map<ShardId, Rebuilding.Made> made) {

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * <pre>
  * the shard                                          is made on
  * its slot moves, the cursor is before the blob      the slot's new disk (told by the cursor)
+ * the same, it is lost, that disk full or drained    a stand-in: the move cannot turn elsewhere, only that disk has what is settled
  * MISSING, or elsewhere and not readable there       the slot's disk; if that takes nothing now, a stand-in
  * elsewhere and readable                             the slot's disk, if that takes it: it goes home
  * the same, it cannot go home and is in the way      another stand-in
@@ -108,6 +109,8 @@ public final class RepairPlanner {
                     && (advance || (ahead.contains(shard) && !map.there(slot.home(blob.row().blob()))))) {
                 if (map.writable(slot.current())) {
                     targets.add(new Target(place(shard, slot.current()), advance ? Purpose.ADVANCE : Purpose.REPLACE));
+                } else if (map.there(slot.current()) && !map.there(slot.home(blob.row().blob()))) {
+                    planException(blob, shard, slot, Optional.empty(), taken, targets, stuck);
                 } else {
                     stuck.add(new Stuck(shard, "disk " + path(slot.current()) + ", where it moves, takes nothing now"));
                 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The first three shards of a blob, whose homes are disks 1 to 3, stand elsewhere. */
+/** Good shards of a blob that are not where its slots want them; those are on disks 1 to 6. */
 class GoingHomeTest {
     private final FakeCluster cluster = new FakeCluster(1, 0);
 
@@ -76,5 +76,19 @@ class GoingHomeTest {
         repair();
 
         assertThat(places()).startsWith(disk(8));
+    }
+
+    @Test
+    @DisplayName("S30: an object that is only moved is not one that was repaired")
+    void aDrainCompletesNoObject() throws Exception {
+        cluster.put(1);
+        cluster.lose(3, 7);
+        cluster.states.put(3, DiskState.DRAINING);
+        Tools tools = cluster.tools();
+
+        new MoveRun(new RepairTask.Move(1, 2, PG), tools).run();
+
+        assertThat(tools.figures().shards()).isOne();
+        assertThat(tools.figures().objects()).isZero();
     }
 }
