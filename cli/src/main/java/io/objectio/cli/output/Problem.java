@@ -57,8 +57,12 @@ record Problem(boolean urgent, String what, String next) {
                         "bring disks and OSDs back that are away, before anything else; which objects: objectio-cli repair lost"));
     }
 
+    private static long writable(ClusterStatus status) {
+        return status.disks().stream().filter(disk -> disk.state().writable() && isUp(status, disk)).count();
+    }
+
     private static Optional<Problem> writes(ClusterStatus status) {
-        long disks = status.disks().stream().filter(disk -> disk.state().writable() && isUp(status, disk)).count();
+        long disks = writable(status);
         if (disks >= SHARDS) {
             return Optional.empty();
         }
@@ -112,7 +116,13 @@ record Problem(boolean urgent, String what, String next) {
     }
 
     private static String whenRepaired(ClusterStatus status) {
-        return status.repairPaused() ? "after repair resume" : status.noRepairManager() ? "once a repair manager runs" : "by themselves";
+        if (status.repairPaused()) {
+            return "after repair resume";
+        }
+        if (status.noRepairManager()) {
+            return "once a repair manager runs";
+        }
+        return writable(status) < SHARDS ? "as far as there are disks to take them" : "by themselves";
     }
 
     private static Optional<Problem> disk(Disk disk) {
@@ -126,7 +136,7 @@ record Problem(boolean urgent, String what, String next) {
             case HEALTHY, DRAINING -> Optional.empty();
             case SUSPECT -> Optional.of(new Problem(false, which + ": it is used and watched.", "look at its kernel messages: dmesg"));
             case FULL -> Optional.of(new Problem(false, which + ": it takes no new shards.",
-                    "delete objects, or add a disk: objectio-cli osd disk-init, osd disk-add"));
+                    "delete objects, or add a disk: objectio-cli osd disk-init, osd disk-add; where others have room: cluster rebalance start"));
             case AWAY -> Optional.of(new Problem(false, which + ".", "mount it again, and it comes back by itself; or replace it:"
                     + " objectio-cli osd disk-fail " + disk.osd() + " " + disk.path()));
             case FAILED -> Optional.of(new Problem(false, which + ".",

@@ -28,7 +28,8 @@ public final class Reasons {
                             granule < 0 ? "as a whole" : "granule " + granule, expected, actual));
             case WriteResult.BadLength(var shard, var what) -> new Refused(Reason.BAD_SEQUENCE, shard + ": " + what);
             case WriteResult.Full(var shard, var free, var needed) ->
-                new Refused(Reason.DISK_FULL, shard + " needs " + needed + " bytes, " + free + " are free above the reserve");
+                new Refused(Reason.DISK_FULL, "no room for the " + needed + " bytes of " + shard + "; " + free
+                        + " are free, with the reserve and what other writes were promised");
             case WriteResult.Busy(var shard, var what) -> new Refused(Reason.BUSY, shard + ": " + what);
             case WriteResult.Abandoned(var shard) -> new Refused(Reason.BAD_SEQUENCE, shard + " was abandoned");
             case WriteResult.Unavailable(_, var state, var cause) -> unavailable(state, cause);
