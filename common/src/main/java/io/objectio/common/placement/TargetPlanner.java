@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Says to which disk a slot of a placement group moves: a pure function of the map. Stateless, any thread.
@@ -20,6 +21,7 @@ import java.util.Optional;
  * <li>A disk that takes new shards and that no slot of the group names, now or before a move.</li>
  * <li>One that keeps the loss of a datacenter, rack or host survivable, as far as the disks that stay in the cluster allow ({@link SpreadBound}).
  * Where there is none, shards that are lost go to any other disk all the same: two of them in one rack are better than one of them nowhere.</li>
+ * <li>One that has room for the slot, if there is one among those.</li>
  * <li>One that is not SUSPECT, if there is one among those: it is slow, or may be the next to fail.</li>
  * <li>Of those, as {@link Placer}: the datacenter, rack, host and OSD with the fewest other shards of the group; then the disk with the fewest slots
  * for its size; then by draw.</li>
@@ -37,6 +39,11 @@ public final class TargetPlanner {
      * @param load slots that disks have or will have; a disk that is not in it has none
      */
     public static Optional<DiskId> target(ClusterMap map, PgRow pg, int slot, Map<DiskId, Integer> load) {
+        return target(map, pg, slot, load, _ -> true);
+    }
+
+    /** The same where it is known which disks have room for the slot. */
+    public static Optional<DiskId> target(ClusterMap map, PgRow pg, int slot, Map<DiskId, Integer> load, Predicate<DiskRow> hasRoom) {
         List<DiskRow> others = others(map, pg, slot);
         List<DiskRow> free = map.disks().stream().filter(disk -> map.writable(disk.id()) && !pg.names(disk.id())).toList();
         SpreadBound bound = bound(map, pg.scheme());
@@ -45,12 +52,16 @@ public final class TargetPlanner {
         if (candidates.isEmpty()) {
             return Optional.empty();
         }
-        List<DiskRow> healthy = candidates.stream().filter(disk -> disk.state() == DiskState.HEALTHY).toList();
-        candidates = healthy.isEmpty() ? candidates : healthy;
+        candidates = preferring(preferring(candidates, hasRoom), disk -> disk.state() == DiskState.HEALTHY);
         double roomiest = candidates.stream().mapToDouble(disk -> room(disk, load)).max().orElseThrow();
         // Much emptier disks win by far, about equal ones by draw, so that a lost disk's slots go to all others.
         return Optional.of(Placer.place(candidates, others, bound, disk -> Math.pow(room(disk, load) / roomiest, SHARPNESS),
                 pg.id().value() * 31 + slot, others.size() + 1).getLast());
+    }
+
+    private static List<DiskRow> preferring(List<DiskRow> disks, Predicate<DiskRow> better) {
+        List<DiskRow> some = disks.stream().filter(better).toList();
+        return some.isEmpty() ? disks : some;
     }
 
     /** The {@link #target}, if the shard has fewer others in its datacenter there, or as many and fewer in its rack, or then on its host. */

@@ -54,7 +54,7 @@ final class CapacityPlanning implements GroupPlanning {
     }
 
     /** Of a disk that was not heard of yet: as if it were empty. */
-    private static ToLongFunction<DiskRow> room(Map<DiskId, DiskReport> reports) {
+    static ToLongFunction<DiskRow> room(Map<DiskId, DiskReport> reports) {
         return disk -> Optional.ofNullable(reports.get(disk.id())).map(DiskReport::freeBytes).orElse(disk.capacityBytes());
     }
 }

@@ -137,7 +137,8 @@ final class LeaderWork {
             if (heartbeats.heardOfAll(map.osds())) {
                 planning.plan(map, reader).ifPresent(commands::add);
                 List<Command> moving = moves.plan(map, pg -> reader.losses(map, pg), reader::moveComplete,
-                        Set.copyOf(reader.rebalance().moves()), now);
+                        Set.copyOf(reader.rebalance().moves()),
+                        new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), reader.slotBytes(map)), now);
                 moving.forEach(command -> log.info("slot moves command={}", command));
                 commands.addAll(moving);
                 idle = commands.isEmpty() && RoundRest.settled(map);

@@ -11,7 +11,6 @@ import io.objectio.common.id.Epoch;
 import io.objectio.common.id.PgId;
 import io.objectio.common.placement.SlotMove;
 import io.objectio.common.placement.SpreadBounds;
-import io.objectio.common.placement.TargetPlanner;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.GroupLoss;
 import java.time.Duration;
@@ -35,7 +34,7 @@ import java.util.function.Function;
  * A to B, all settled  B is there                                                EndMove
  * A to B               A is HEALTHY again, and shards are as well on it as on B  CancelMove
  * A to B               B FAILED, or away for the wait                            RetargetMove
- * A to B               B DRAINING or FULL, A is there                            RetargetMove; else B is filled first, as only it has what is settled
+ * A to B               B DRAINING or FULL, A is there                            RetargetMove; else the rest goes to stand-ins, as only B has what is settled
  * at rest on A         misplaced there, and there is a better disk               BeginMove
  * at rest on A         the group is empty, and B further from its other disks    BeginMove: the first groups are made before all hosts are there
  * at rest on A         an operator wants it on B (rebalance)                     BeginMove
@@ -48,7 +47,7 @@ import java.util.function.Function;
  * <p>The last three are moves of good shards: {@value #MAX_GOOD} groups at a time, as new blobs avoid a group that moves, and none of a group in which another
  * slot is on its way.
  *
- * <p>The target is {@link TargetPlanner}'s. Where there is none the slot waits. One thread.
+ * <p>{@link MoveTargets} chooses the disk. Where there is none the slot waits. One thread.
  */
 final class MovePlanning {
     /** A round of the leader's work has so many at most: the next is half a second later. */
@@ -92,24 +91,23 @@ final class MovePlanning {
      * @param now      nanoseconds of a ticker
      */
     List<Command> plan(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted,
-            long now) {
+            MoveTargets.Sizes sizes, long now) {
         see(map, now);
-        Map<DiskId, Integer> load = new HashMap<>();
-        map.pgs().forEach(pg -> pg.slots().forEach(slot -> load.merge(slot.current(), 1, Integer::sum)));
+        MoveTargets targets = new MoveTargets(map, sizes);
         List<Command> commands = new ArrayList<>();
         for (PgRow group : map.pgs()) {
             if (commands.size() < MAX_COMMANDS) {
-                plan(map, group, losses, complete, wanted, load, now).ifPresent(commands::add);
+                plan(map, group, losses, complete, wanted, targets, now).ifPresent(commands::add);
             }
         }
         if (commands.isEmpty()) {
-            commands.addAll(better(map, losses, wanted, load));
+            commands.addAll(better(map, losses, wanted, targets));
         }
         return commands;
     }
 
     /** Good shards that would stand better elsewhere; only where nothing more urgent begins. */
-    private List<Command> better(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, Set<SlotMove> wanted, Map<DiskId, Integer> load) {
+    private List<Command> better(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, Set<SlotMove> wanted, MoveTargets targets) {
         int room = MAX_GOOD - (int) map.pgs().stream().filter(PgRow::moving).count();
         List<Command> commands = new ArrayList<>();
         SpreadBounds bounds = new SpreadBounds(map);
@@ -129,10 +127,9 @@ final class MovePlanning {
                 DiskId at = pg.slots().get(index).current();
                 if (map.there(at)) {
                     Optional<DiskId> target = bounds.misplaced(pg, index, at)
-                            ? TargetPlanner.target(map, pg, index, load)
-                            : empty && bounds.crowded(pg, index, at) ? TargetPlanner.furtherApart(map, pg, index, load) : Optional.empty();
+                            ? targets.take(pg, index)
+                            : empty && bounds.crowded(pg, index, at) ? targets.takeFurtherApart(pg, index) : Optional.empty();
                     if (target.isPresent()) {
-                        load.merge(target.get(), 1, Integer::sum);
                         commands.add(new Command.BeginMove(pg.id(), index, at, target.get(), pg.epoch()));
                         break;
                     }
@@ -159,7 +156,7 @@ final class MovePlanning {
     }
 
     private Optional<Command> plan(ClusterMap map, PgRow group, Function<PgRow, List<GroupLoss>> losses,
-            BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted, Map<DiskId, Integer> load, long now) {
+            BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted, MoveTargets targets, long now) {
         for (int index = 0; index < group.slots().size(); index++) {
             Slot slot = group.slots().get(index);
             if (slot.previous().isPresent()) {
@@ -176,9 +173,8 @@ final class MovePlanning {
                     && (map.there(slot.current()) || waitedFor(map, group, slot.current(), losses));
             boolean full = slot.moving() && map.disk(slot.current()).filter(disk -> disk.state() == DiskState.FULL).isPresent();
             if (!onlyCopies && (full || leaves(map, group, slot.current(), losses, now))) {
-                Optional<DiskId> target = TargetPlanner.target(map, group, index, load);
+                Optional<DiskId> target = targets.take(group, index);
                 if (target.isPresent()) {
-                    load.merge(target.get(), 1, Integer::sum);
                     return Optional.of(slot.moving()
                             ? new Command.RetargetMove(group.id(), index, slot.current(), target.get(), group.epoch())
                             : new Command.BeginMove(group.id(), index, slot.current(), target.get(), group.epoch()));

@@ -10,7 +10,6 @@ import io.objectio.common.placement.SlotMove.Stage;
 import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RebalancePlan;
-import io.objectio.meta.state.Counts;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
@@ -63,19 +62,14 @@ final class RebalanceAdmin {
                 : reads.view(reader -> shown(reader, reader.rebalance().moves(), !reader.rebalance().moves().isEmpty())).join();
     }
 
-    /** Of all shards of one slot of a group. */
-    static ToLongFunction<PgId> shardBytes(ClusterMap map, Counts counts) {
-        return pg -> counts.groups().getOrDefault(pg, new Counts.Load(0, 0)).bytes() / map.pg(pg).map(row -> row.scheme().k()).orElse(1);
-    }
-
     private List<SlotMove> plan(MetaReader reader) {
         ClusterMap map = cache.map(reader);
-        return RebalancePlanner.plan(map, shardBytes(map, reader.counts()));
+        return RebalancePlanner.plan(map, reader.slotBytes(map));
     }
 
     private RebalanceIs shown(MetaReader reader, List<SlotMove> moves, boolean begun) {
         ClusterMap map = cache.map(reader);
-        ToLongFunction<PgId> bytes = shardBytes(map, reader.counts());
+        ToLongFunction<PgId> bytes = reader.slotBytes(map);
         SpreadBounds bounds = new SpreadBounds(map);
         Map<Stage, List<SlotMove>> stages = moves.stream().collect(Collectors.groupingBy(move -> move.stage(map, bounds)));
         List<SlotMove> waiting = stages.getOrDefault(Stage.WAITING, List.of());

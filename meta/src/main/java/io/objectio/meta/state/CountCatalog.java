@@ -126,13 +126,17 @@ final class CountCatalog {
         return rows.get(Family.COUNTS, Keys.start().u8(TOTALS).toArray()).map(value -> longs(value, 3)).orElse(new long[3]);
     }
 
+    static Counts.Load loadOf(Rows rows, PgId pg) {
+        long[] load = rows.get(Family.COUNTS, load(pg)).map(value -> longs(value, 2)).orElse(new long[2]);
+        return new Counts.Load(load[0], load[1]);
+    }
+
     /** Of blobs alone, in the groups that the map has. */
     static Counts blobs(Rows rows, ClusterMap map) {
         Map<PgId, Counts.Load> groups = new HashMap<>();
         int maxMissing = 0;
         for (PgRow pg : map.pgs()) {
-            long[] load = rows.get(Family.COUNTS, load(pg.id())).map(value -> longs(value, 2)).orElse(new long[2]);
-            groups.put(pg.id(), new Counts.Load(load[0], load[1]));
+            groups.put(pg.id(), loadOf(rows, pg.id()));
             maxMissing = Math.max(maxMissing, pg.scheme().m());
         }
         Tally tally = new Tally(maxMissing);

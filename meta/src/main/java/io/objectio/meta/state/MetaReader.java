@@ -29,11 +29,13 @@ import io.objectio.protocol.rpc.RpcPeer;
 import io.objectio.protocol.wire.FieldReader;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -266,6 +268,13 @@ public final class MetaReader implements AutoCloseable {
     /** What is counted, judged by the disks and OSDs as the map has them. */
     public Counts counts() {
         return CountCatalog.read(view, map());
+    }
+
+    /** Bytes of all shards of one slot of a group, each looked up once. For one thread, while this reader is open. */
+    public ToLongFunction<PgId> slotBytes(ClusterMap map) {
+        Map<PgId, Long> known = new HashMap<>();
+        return id -> known.computeIfAbsent(id,
+                _ -> map.pg(id).map(pg -> CountCatalog.loadOf(view, id).bytes() / pg.scheme().k()).orElse(0L));
     }
 
     /** Whether the group has any behind that one. */

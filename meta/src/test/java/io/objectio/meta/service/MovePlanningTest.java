@@ -58,7 +58,8 @@ class MovePlanningTest {
                 .toList();
         PgRow group = new PgRow(PG, CodingScheme.RS_4_2, EPOCH, slots);
         return planning.plan(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks, List.of(group)),
-                _ -> List.of(new GroupLoss(gone, 0, 0, objects, 0)), (_, _) -> complete, wanted, seconds * SECOND);
+                _ -> List.of(new GroupLoss(gone, 0, 0, objects, 0)), (_, _) -> complete, wanted,
+                new MoveTargets.Sizes(DiskRow::capacityBytes, _ -> 1), seconds * SECOND);
     }
 
     @Test
