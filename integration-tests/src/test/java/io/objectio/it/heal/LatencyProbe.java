@@ -1,5 +1,7 @@
 package io.objectio.it.heal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.objectio.common.time.Ticker;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +34,9 @@ final class LatencyProbe implements AutoCloseable {
         }
     }
 
-    /** The 99th percentile of what was measured since the last call, in milliseconds. */
+    /** The 99th percentile of what was measured since the last call, in milliseconds. Fails if a request has. */
     double p99() {
+        assertThat(thread.isAlive()).as("all GETs were answered; the failure of one is printed above").isTrue();
         synchronized (micros) {
             List<Long> sorted = micros.stream().sorted().toList();
             micros.clear();

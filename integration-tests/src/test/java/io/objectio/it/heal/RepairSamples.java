@@ -1,5 +1,7 @@
 package io.objectio.it.heal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.StoreNumbers;
 import java.io.IOException;
@@ -89,6 +91,7 @@ final class RepairSamples implements AutoCloseable {
     }
 
     private List<Sample> all() {
+        assertThat(failure.get()).as("why a sample is missing").isEmpty();
         synchronized (samples) {
             return List.copyOf(samples);
         }
