@@ -71,7 +71,8 @@ final class ExceptionsRun implements TaskRun {
         if (rebuilding.recalled()) {
             return Result.recalled(List.of());
         }
-        return told > 0 || more
+        // Good shards are in no hurry: a group with more of them than a turn can look at would be looked through without a rest.
+        return told > 0 || (more && task.gone() > 0)
                 ? Result.done()
                 : Result.waits(
                         cause.isEmpty() ? "nothing can be moved now" : cause);

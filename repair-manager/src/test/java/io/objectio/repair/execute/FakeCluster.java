@@ -99,8 +99,9 @@ final class FakeCluster implements Rpc {
     }
 
     /** Of a worker that is not started: the test runs its tasks. */
-    Tools tools() {
-        Ticker ticker = Ticker.system();
+    Tools tools() { return tools(Ticker.system()); }
+
+    Tools tools(Ticker ticker) {
         return new Tools(new MetaDoor(this, List.of(META), ticker), this, RepairConfig.DEFAULT, new Gate(RepairConfig.DEFAULT, ticker),
                 new WorkerFigures(), new FailedTries(), new Detours(ticker), ticker);
     }

@@ -6,12 +6,14 @@ import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.RepairTask;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -90,5 +92,18 @@ class GoingHomeTest {
 
         assertThat(tools.figures().shards()).isOne();
         assertThat(tools.figures().objects()).isZero();
+    }
+
+    @Test
+    void manyShardsThatCannotGoHomeAreNoReasonToGoOnAtOnce() throws Exception {
+        IntStream.rangeClosed(1, 1_000).forEach(cluster::put);
+        cluster.blobs.values().forEach(rows -> rows.put(0, Optional.of(disk(7))));
+        cluster.states.put(1, DiskState.FULL);
+        AtomicLong now = new AtomicLong();
+        Tools slow = cluster.tools(() -> now.addAndGet(100_000_000));
+        ConcurrentHashMap<String, BlobId> stoppedAt = new ConcurrentHashMap<>();
+
+        assertThat(new ExceptionsRun(new RepairTask.Exceptions(1, 2, PG, 0), slow, stoppedAt).run().progress()).isFalse();
+        assertThat(stoppedAt).isNotEmpty();
     }
 }
