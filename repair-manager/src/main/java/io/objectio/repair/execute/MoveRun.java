@@ -22,12 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Brings the next blobs of a group's moving slots to their new disks, all slots in one reading, from the lowest cursor on; then tells meta how far
- * each slot is. Goes on for a few seconds, then lets the leader say what is most urgent. Killed anywhere, it has told less than is durable, and the
+ * each slot is. A slot that gets no further is left behind. Goes on for a few seconds, then lets the leader say what is most urgent. Killed anywhere, it has told less than is durable, and the
  * next one finds those shards there.
  */
 final class MoveRun implements TaskRun {
@@ -39,6 +40,8 @@ final class MoveRun implements TaskRun {
     private final RepairTask.Move task;
     private final Tools tools;
     private final Rebuilding rebuilding;
+    /** Slots that got no further. Pages may begin behind their cursors from then on, so these must not be advanced. */
+    private final Set<Integer> leftBehind = new HashSet<>();
     private String cause = "";
     private long rebuilt;
 
@@ -58,7 +61,11 @@ final class MoveRun implements TaskRun {
         boolean progress = false;
         Turn turn = Turn.AGAIN;
         while (turn == Turn.AGAIN && (!progress || tools.ticker().nanos() - from < TURN_NANOS)) {
-            turn = slice();
+            int behind;
+            do {
+                behind = leftBehind.size();
+                turn = slice();
+            } while (turn == Turn.STUCK && leftBehind.size() > behind);
             progress |= turn != Turn.STUCK;
         }
         if (rebuilt > 0 || turn == Turn.STUCK) {
@@ -74,8 +81,8 @@ final class MoveRun implements TaskRun {
     private Turn slice() throws OutOfReachException, InterruptedException {
         MetaResponse.RepairBlobs page = page();
         PgRow group = page.group();
-        if (group.slots().stream().noneMatch(Slot::moving) || page.last().isEmpty()) {
-            return Turn.FINISHED;
+        if (served(group).isEmpty() || page.last().isEmpty()) {
+            return leftBehind.isEmpty() ? Turn.FINISHED : Turn.STUCK;
         }
         ClusterMap map = tools.meta().mapWith(group);
         RepairPlanner planner = new RepairPlanner(map, group, task.lease());
@@ -104,8 +111,13 @@ final class MoveRun implements TaskRun {
         }
     }
 
-    private static Optional<BlobId> lowest(PgRow group) {
-        List<Slot> moving = group.slots().stream().filter(Slot::moving).toList();
+    private List<Integer> served(PgRow group) {
+        return IntStream.range(0, group.slots().size()).filter(index -> group.slots().get(index).moving() && !leftBehind.contains(index))
+                .boxed().toList();
+    }
+
+    private Optional<BlobId> lowest(PgRow group) {
+        List<Slot> moving = served(group).stream().map(group.slots()::get).toList();
         return moving.stream().anyMatch(slot -> slot.settled().isEmpty())
                 ? Optional.empty()
                 : moving.stream().flatMap(slot -> slot.settled().stream()).min(Comparator.naturalOrder());
@@ -120,11 +132,12 @@ final class MoveRun implements TaskRun {
         Placing.reportDamaged(tools.meta(), made.values());
         boolean advanced = false;
         Set<BlobId> told = new HashSet<>(elsewhere.stream().map(ShardId::blob).toList());
-        for (int index = 0; index < group.slots().size(); index++) {
-            Slot slot = group.slots().get(index);
-            if (slot.moving() && slot.settled().filter(cursor -> last.compareTo(cursor) <= 0).isEmpty()) {
-                advanced |= advance(map, page, index, plans, made, last, told);
-            }
+        List<Integer> due = served(group).stream().filter(index -> !group.slots().get(index).settled(last)).toList();
+        for (int index : due) {
+            advanced |= advance(map, page, index, plans, made, last, told);
+        }
+        if (!advanced && due.size() < served(group).size()) {
+            leftBehind.addAll(due);
         }
         plans.stream().filter(plan -> told.contains(plan.blob().row().blob()) && lacked(map, group, plan) && whole(plan, made))
                 .forEach(plan -> tools.figures().whole(plan.blob().owners()));
@@ -169,10 +182,13 @@ final class MoveRun implements TaskRun {
         }
     }
 
-    /** Empty where the slot had nothing to do for the blob, or its shard is on a stand-in now. */
+    /** Empty where the shard has an exception row, which the cursor leaves as it is; also one to a stand-in that it has just got. */
     private static Optional<Outcome> outcome(BlobPlan plan, int index, Map<ShardId, Rebuilding.Made> made) {
+        if (RepairPlanner.exception(plan.blob(), index).isPresent()) {
+            return Optional.empty();
+        }
         for (BlobPlan.Target target : plan.targets()) {
-            if (target.place().index() == index && target.purpose() != Purpose.PLACE) {
+            if (target.place().index() == index) {
                 return Optional.of(Placing.outcome(plan, index, made))
                         .filter(outcome -> target.purpose() == Purpose.ADVANCE || !(outcome instanceof Outcome.Durable));
             }

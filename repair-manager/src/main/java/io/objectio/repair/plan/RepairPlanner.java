@@ -313,7 +313,9 @@ public final class RepairPlanner {
 
     private String path(DiskId disk) { return map.disk(disk).map(row -> row.osd() + " " + row.path()).orElse(disk.toString()); }
 
-    private static Optional<ShardException> exception(RepairBlob blob, int index) {
-        return blob.row().exceptions().stream().filter(row -> row.index() == index).findFirst();
+    /** Empty where the shard is where its slot says. Asked for each blob of a move, so it allocates nothing for those. */
+    public static Optional<ShardException> exception(RepairBlob blob, int index) {
+        List<ShardException> rows = blob.row().exceptions();
+        return rows.isEmpty() ? Optional.empty() : rows.stream().filter(row -> row.index() == index).findFirst();
     }
 }
