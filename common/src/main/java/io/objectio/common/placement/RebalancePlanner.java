@@ -4,7 +4,6 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.PgRow;
-import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
 import java.util.ArrayList;
@@ -35,7 +34,8 @@ public final class RebalancePlanner {
 
     private final ClusterMap map;
     private final ToLongFunction<PgId> shardBytes;
-    private final Map<PgId, PgRow> groups = new LinkedHashMap<>();
+    /** The groups that each disk may still give a slot of. None once it has found no taker: takers only get fuller. */
+    private final Map<DiskId, Map<PgId, PgRow>> offered = new HashMap<>();
     private final Map<DiskId, Long> bytes = new HashMap<>();
     private final List<DiskRow> disks;
     private final SpreadBounds bounds;
@@ -46,7 +46,7 @@ public final class RebalancePlanner {
         this.bounds = new SpreadBounds(map);
         this.shardBytes = shardBytes;
         this.disks = map.disks().stream().filter(disk -> inService(map, disk) && disk.capacityBytes() > 0).toList();
-        map.pgs().forEach(pg -> groups.put(pg.id(), pg));
+        map.pgs().stream().filter(pg -> !pg.moving()).forEach(pg -> pg.slots().forEach(slot -> offeredBy(slot.current()).put(pg.id(), pg)));
         map.pgs().forEach(pg -> pg.slots().forEach(slot -> bytes.merge(slot.current(), shardBytes.applyAsLong(pg.id()), Long::sum)));
     }
 
@@ -83,6 +83,8 @@ public final class RebalancePlanner {
         return after;
     }
 
+    private Map<PgId, PgRow> offeredBy(DiskId disk) { return offered.computeIfAbsent(disk, _ -> new LinkedHashMap<>()); }
+
     private double fill(DiskRow disk, long more) { return (double) (bytes.getOrDefault(disk.id(), 0L) + more) / disk.capacityBytes(); }
 
     private void spread() {
@@ -117,7 +119,7 @@ public final class RebalancePlanner {
         double middle = disks.stream().mapToDouble(disk -> fill(disk, 0)).average().orElse(0);
         for (DiskRow from : emptiestFirst.reversed()) {
             for (DiskRow to : emptiestFirst) {
-                if (fill(from, 0) - fill(to, 0) < EVEN_ENOUGH * middle || middle == 0) {
+                if (offeredBy(from.id()).isEmpty() || fill(from, 0) - fill(to, 0) < EVEN_ENOUGH * middle || middle == 0) {
                     break;
                 }
                 Optional<SlotMove> move = best(from, to);
@@ -126,6 +128,7 @@ public final class RebalancePlanner {
                     return true;
                 }
             }
+            offeredBy(from.id()).clear();
         }
         return false;
     }
@@ -133,12 +136,12 @@ public final class RebalancePlanner {
     private Optional<SlotMove> best(DiskRow from, DiskRow to) {
         Optional<SlotMove> best = Optional.empty();
         long most = 0;
-        for (PgRow pg : groups.values()) {
+        for (PgRow pg : offeredBy(from.id()).values()) {
             long size = shardBytes.applyAsLong(pg.id());
-            boolean helps = size > most && fill(to, size) < fill(from, 0) && !pg.moving();
+            boolean helps = size > most && fill(to, size) < fill(from, 0);
             for (int index = 0; helps && index < pg.slots().size(); index++) {
-                if (pg.slots().get(index).current().equals(from.id()) && bounds.mayTake(pg, index, to.id())
-                        && (fill(from, 0) > SHORT_OF_ROOM || !crowds(pg, index, from, to))) {
+                if (pg.slots().get(index).current().equals(from.id()) && (fill(from, 0) > SHORT_OF_ROOM || !crowds(pg, index, from, to))
+                        && bounds.mayTake(pg, index, to.id())) {
                     best = Optional.of(new SlotMove(pg.id(), index, from.id(), to.id()));
                     most = size;
                 }
@@ -156,6 +159,6 @@ public final class RebalancePlanner {
         long size = shardBytes.applyAsLong(move.pg());
         bytes.merge(move.from(), -size, Long::sum);
         bytes.merge(move.to(), size, Long::sum);
-        groups.computeIfPresent(move.pg(), (_, pg) -> pg.with(move.slot(), Slot.moving(move.from(), move.to()), pg.epoch()));
+        map.pg(move.pg()).orElseThrow().slots().forEach(slot -> offeredBy(slot.current()).remove(move.pg()));
     }
 }

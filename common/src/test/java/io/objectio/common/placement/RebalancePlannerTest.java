@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.PgRow;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.placement.SlotMove.Stage;
@@ -13,9 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class RebalancePlannerTest {
     private static long equal(PgId ignored) { return 1L << 30; }
@@ -50,8 +54,8 @@ class RebalancePlannerTest {
 
     /** Groups that were made before the last host came, so that its disks hold nothing. */
     private static ClusterMap withANewHost(int hosts) {
-        ClusterMap before = Topology.hosts(java.util.stream.IntStream.generate(() -> 2).limit(hosts - 1L).toArray()).map();
-        ClusterMap all = Topology.hosts(java.util.stream.IntStream.generate(() -> 2).limit(hosts).toArray()).map();
+        ClusterMap before = Topology.hosts(IntStream.generate(() -> 2).limit(hosts - 1L).toArray()).map();
+        ClusterMap all = Topology.hosts(IntStream.generate(() -> 2).limit(hosts).toArray()).map();
         return new ClusterMap(all.cluster(), all.epoch(), all.osds(), all.disks(), before.pgs());
     }
 
@@ -123,5 +127,22 @@ class RebalancePlannerTest {
         assertThat(Stream.of(map, after(map, List.of(move)), without.apply(move.from()), without.apply(move.to())))
                 .map(then -> move.stage(then, new SpreadBounds(then)))
                 .containsExactly(Stage.WAITING, Stage.DONE, Stage.OVERTAKEN, Stage.OVERTAKEN);
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void plansForTenThousandGroupsWhereTheFullestHostCanGiveNothing() {
+        ClusterMap all = Topology.hosts(20, 40, 40, 40, 40, 60).map();
+        List<List<DiskRow>> hosts = IntStream.rangeClosed(1, 6)
+                .mapToObj(host -> all.disks().stream().filter(Topology.host(host)).limit(40).toList())
+                .toList();
+        List<PgRow> groups = IntStream.rangeClosed(1, 10_000)
+                .mapToObj(number -> new PgRow(new PgId(0, 1, number), Topology.SCHEME, all.epoch(),
+                        hosts.stream().map(disks -> Slot.of(disks.get(number % disks.size()).id())).toList()))
+                .toList();
+
+        assertThat(RebalancePlanner.plan(new ClusterMap(all.cluster(), all.epoch(), all.osds(), all.disks(), groups),
+                RebalancePlannerTest::equal))
+                .hasSize(2_000);
     }
 }

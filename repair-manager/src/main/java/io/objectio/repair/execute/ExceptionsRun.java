@@ -74,8 +74,7 @@ final class ExceptionsRun implements TaskRun {
         // Good shards are in no hurry: a group with more of them than a turn can look at would be looked through without a rest.
         return told > 0 || (more && task.gone() > 0)
                 ? Result.done()
-                : Result.waits(
-                        cause.isEmpty() ? "nothing can be moved now" : cause);
+                : Result.waits(cause.isEmpty() ? "nothing can be moved now" : cause);
     }
 
     /** The last blob that was worked on, if the turn has ended before the page. */
