@@ -108,7 +108,13 @@ class LargeAnswersTest {
         assertThat(held).as("parts that were never released").hasValue(0);
     }
 
-    private Socket connect() throws IOException { return new Socket("127.0.0.1", server.address().getPort()); }
+    /** With a buffer that does not grow: some kernels give a quick reader one that holds the whole answer. */
+    private Socket connect() throws IOException {
+        Socket socket = new Socket();
+        socket.setReceiveBufferSize(PIECE_BYTES);
+        socket.connect(server.address());
+        return socket;
+    }
 
     private DataInputStream ask(Socket socket) throws IOException {
         ended = new CompletableFuture<>();
