@@ -23,7 +23,7 @@ public record RebalanceView(AdminResponse.RebalanceIs rebalance) implements View
                         + "; each shard is read once and written once");
         int open = rebalance.moves() - rebalance.done();
         if (rebalance.begun() && open > 0 && rebalance.moving() == 0 && rebalance.bytesLeft() == 0) {
-            lines.add("Disks or groups have changed since the plan, so it ends without " + Units.counted(open, "move")
+            lines.add("Disks or groups have changed since the plan, or a disk lacks room, so it ends without " + Units.counted(open, "move")
                     + ". For a new one: objectio-cli cluster rebalance start");
         }
         lines.add("");

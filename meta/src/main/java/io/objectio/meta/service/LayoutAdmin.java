@@ -58,7 +58,7 @@ final class LayoutAdmin {
             BiFunction<MetaReader, DiskRow, AdminResponse.Disk> shown,
             Function<DiskRow, Optional<String>> needed) {
         this.topology = topology;
-        this.rebalance = new RebalanceAdmin(metaLog, reads, cache);
+        this.rebalance = new RebalanceAdmin(metaLog, reads, cache, heartbeats);
         this.metaLog = metaLog;
         this.reads = reads;
         this.cache = cache;

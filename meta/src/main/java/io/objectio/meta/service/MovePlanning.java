@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Which slots begin to move, go on to another disk, end or turn back. One command for a group at a time, as each raises its epoch.
@@ -35,6 +36,7 @@ import java.util.function.Function;
  * A to B               A is HEALTHY again, and shards are as well on it as on B  CancelMove
  * A to B               B FAILED, or away for the wait                            RetargetMove
  * A to B               B DRAINING or FULL, A is there                            RetargetMove; else the rest goes to stand-ins, as only B has what is settled
+ * A to B               one of these two, A is there, no other disk (with room)   CancelMove; a drain waits for its FULL target
  * at rest on A         misplaced there, and there is a better disk               BeginMove
  * at rest on A         the group is empty, and B further from its other disks    BeginMove: the first groups are made before all hosts are there
  * at rest on A         an operator wants it on B (rebalance)                     BeginMove
@@ -44,7 +46,7 @@ import java.util.function.Function;
  * was silent for the heartbeat timeout. A disk or OSD that was away a short while ago and came back is waited for longer, as beginnings that are called off
  * are work for nothing. Times are this leader's own: a new leader waits anew, and a disk that flaps begins anew each time.
  *
- * <p>The last three are moves of good shards: {@value #MAX_GOOD} groups at a time, as new blobs avoid a group that moves, and none of a group in which another
+ * <p>The last three are moves of good shards, to disks that have room for them: {@value #MAX_GOOD} groups at a time, as new blobs avoid a group that moves, and none of a group in which another
  * slot is on its way.
  *
  * <p>{@link MoveTargets} chooses the disk. Where there is none the slot waits. One thread.
@@ -57,6 +59,8 @@ final class MovePlanning {
 
     /** So long after its return a disk is still one that flaps. */
     private static final Duration FLAPS_FOR = Duration.ofMinutes(10);
+    /** Disks get room without a change of the map. */
+    private static final Duration JUDGE_AGAIN = Duration.ofMinutes(5);
 
     private final Duration shortWait;
     private final Duration flapWait;
@@ -65,6 +69,7 @@ final class MovePlanning {
     private final Map<DiskId, Long> backSince = new HashMap<>();
     /** The map in which no good shard was found that could stand better. */
     private Optional<Epoch> wellPlaced = Optional.empty();
+    private long placesJudgedAt;
 
     /**
      * Waits before a disk that is away is done without: where one spare or none is left, the same for one that came back a short while ago, and
@@ -93,6 +98,10 @@ final class MovePlanning {
     List<Command> plan(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted,
             MoveTargets.Sizes sizes, long now) {
         see(map, now);
+        if (Math.abs(now - placesJudgedAt) > JUDGE_AGAIN.toNanos()) {
+            placesJudgedAt = now;
+            wellPlaced = Optional.empty();
+        }
         MoveTargets targets = new MoveTargets(map, sizes);
         List<Command> commands = new ArrayList<>();
         for (PgRow group : map.pgs()) {
@@ -113,7 +122,7 @@ final class MovePlanning {
         SpreadBounds bounds = new SpreadBounds(map);
         for (SlotMove move : wanted) {
             boolean can = map.pg(move.pg()).filter(pg -> !pg.moving()).isPresent() && move.stage(map, bounds) == SlotMove.Stage.WAITING;
-            if (can && commands.size() < room && commands.stream().noneMatch(begun -> of(begun, move.pg()))) {
+            if (can && commands.size() < room && commands.stream().noneMatch(begun -> of(begun, move.pg())) && targets.takeIfItFits(move)) {
                 map.pg(move.pg()).ifPresent(
                         pg -> commands.add(new Command.BeginMove(pg.id(), move.slot(), move.from(), move.to(), pg.epoch())));
             }
@@ -121,13 +130,16 @@ final class MovePlanning {
         if (!commands.isEmpty() || room <= 0 || wellPlaced.filter(map.epoch()::equals).isPresent()) {
             return commands;
         }
+        // An order stays when it is carried out, and would undo each move back.
+        Set<PgId> ordered = wanted.stream().map(SlotMove::pg).collect(Collectors.toSet());
         for (PgRow pg : map.pgs()) {
-            boolean empty = losses.apply(pg).stream().allMatch(loss -> loss.pairs() == 0 && loss.garbage() == 0);
+            boolean empty = !ordered.contains(pg.id())
+                    && losses.apply(pg).stream().allMatch(loss -> loss.pairs() == 0 && loss.garbage() == 0);
             for (int index = 0; index < pg.slots().size() && commands.size() < room && !pg.moving(); index++) {
                 DiskId at = pg.slots().get(index).current();
                 if (map.there(at)) {
                     Optional<DiskId> target = bounds.misplaced(pg, index, at)
-                            ? targets.take(pg, index)
+                            ? targets.takeWithRoom(pg, index)
                             : empty && bounds.crowded(pg, index, at) ? targets.takeFurtherApart(pg, index) : Optional.empty();
                     if (target.isPresent()) {
                         commands.add(new Command.BeginMove(pg.id(), index, at, target.get(), pg.epoch()));
@@ -170,24 +182,36 @@ final class MovePlanning {
                 }
             }
             boolean onlyCopies = slot.previous().filter(before -> !map.there(before)).isPresent()
-                    && (map.there(slot.current()) || waitedFor(map, group, slot.current(), losses));
+                    && (map.there(slot.current()) || waitedFor(map, group, index, losses));
             boolean full = slot.moving() && map.disk(slot.current()).filter(disk -> disk.state() == DiskState.FULL).isPresent();
             if (!onlyCopies && (full || leaves(map, group, slot.current(), losses, now))) {
-                Optional<DiskId> target = targets.take(group, index);
-                if (target.isPresent()) {
-                    return Optional.of(slot.moving()
-                            ? new Command.RetargetMove(group.id(), index, slot.current(), target.get(), group.epoch())
-                            : new Command.BeginMove(group.id(), index, slot.current(), target.get(), group.epoch()));
+                Optional<Command> command = elsewhere(map, group, index, full, targets);
+                if (command.isPresent()) {
+                    return command;
                 }
             }
         }
         return Optional.empty();
     }
 
-    /** Away, and a blob of the group cannot be read before it is back. */
-    private static boolean waitedFor(ClusterMap map, PgRow group, DiskId id, Function<PgRow, List<GroupLoss>> losses) {
-        return map.disk(id).filter(disk -> disk.state() != DiskState.FAILED).isPresent() && losses.apply(group).stream()
-                .anyMatch(loss -> (loss.pairs() > 0 || loss.garbage() > 0) && loss.gone() > group.scheme().m());
+    /** A move that leaves a full disk frees it again: without a look at the room it would go back and forth for ever. */
+    private static Optional<Command> elsewhere(ClusterMap map, PgRow group, int index, boolean full, MoveTargets targets) {
+        Slot slot = group.slots().get(index);
+        Optional<DiskRow> source = slot.previous().filter(map::there).flatMap(map::disk);
+        Optional<DiskId> target = full && source.isPresent() ? targets.takeWithRoom(group, index) : targets.take(group, index);
+        if (target.isPresent()) {
+            return Optional.of(slot.moving()
+                    ? new Command.RetargetMove(group.id(), index, slot.current(), target.get(), group.epoch())
+                    : new Command.BeginMove(group.id(), index, slot.current(), target.get(), group.epoch()));
+        }
+        return source.filter(disk -> !full || disk.state() != DiskState.DRAINING)
+                .map(disk -> new Command.CancelMove(group.id(), index, slot.current(), disk.id(), group.epoch()));
+    }
+
+    /** The slot's new disk is away with a shard of a blob that cannot be read. */
+    private static boolean waitedFor(ClusterMap map, PgRow group, int slot, Function<PgRow, List<GroupLoss>> losses) {
+        return map.disk(group.slots().get(slot).current()).filter(disk -> disk.state() != DiskState.FAILED).isPresent()
+                && losses.apply(group).stream().anyMatch(loss -> loss.needsSettled(group, slot));
     }
 
     private boolean leaves(ClusterMap map, PgRow group, DiskId id, Function<PgRow, List<GroupLoss>> losses, long now) {

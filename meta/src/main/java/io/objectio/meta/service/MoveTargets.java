@@ -5,6 +5,7 @@ import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.placement.SlotMove;
 import io.objectio.common.placement.TargetPlanner;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +20,12 @@ final class MoveTargets {
     private static final double KEPT_FREE = 0.07;
 
     /** free: bytes, by the last heartbeat; slotBytes: of all shards of one slot of a group. */
-    record Sizes(ToLongFunction<DiskRow> free, ToLongFunction<PgId> slotBytes) {}
+    record Sizes(ToLongFunction<DiskRow> free, ToLongFunction<PgId> slotBytes) {
+        /** A slot of the group, beside so many other bytes. */
+        boolean fits(PgId pg, DiskRow disk, long beside) {
+            return free.applyAsLong(disk) - slotBytes.applyAsLong(pg) - beside >= KEPT_FREE * disk.capacityBytes();
+        }
+    }
 
     private final ClusterMap map;
     private final Sizes sizes;
@@ -34,19 +40,28 @@ final class MoveTargets {
     }
 
     /** As {@link TargetPlanner#target}. */
-    Optional<DiskId> take(PgRow pg, int slot) {
-        return taken(pg, TargetPlanner.target(map, pg, slot, slots, disk -> hasRoom(disk, pg)));
+    Optional<DiskId> take(PgRow pg, int slot) { return taken(pg, best(pg, slot)); }
+
+    /** The same for shards that can stay where they are. */
+    Optional<DiskId> takeWithRoom(PgRow pg, int slot) {
+        return takenIfItFits(pg, best(pg, slot));
     }
+
+    boolean takeIfItFits(SlotMove move) { return map.pg(move.pg()).flatMap(pg -> takenIfItFits(pg, Optional.of(move.to()))).isPresent(); }
 
     /** As {@link TargetPlanner#furtherApart}, for a group that is empty. */
     Optional<DiskId> takeFurtherApart(PgRow pg, int slot) {
         return taken(pg, TargetPlanner.furtherApart(map, pg, slot, slots));
     }
 
+    private Optional<DiskId> best(PgRow pg, int slot) { return TargetPlanner.target(map, pg, slot, slots, disk -> hasRoom(disk, pg)); }
+
+    private Optional<DiskId> takenIfItFits(PgRow pg, Optional<DiskId> target) {
+        return taken(pg, target.flatMap(map::disk).filter(disk -> hasRoom(disk, pg)).map(DiskRow::id));
+    }
+
     private boolean hasRoom(DiskRow disk, PgRow pg) {
-        long bytes = sizes.slotBytes().applyAsLong(pg.id())
-                + coming.getOrDefault(disk.id(), List.of()).stream().mapToLong(sizes.slotBytes()).sum();
-        return sizes.free().applyAsLong(disk) - bytes >= KEPT_FREE * disk.capacityBytes();
+        return sizes.fits(pg.id(), disk, coming.getOrDefault(disk.id(), List.of()).stream().mapToLong(sizes.slotBytes()).sum());
     }
 
     private Optional<DiskId> taken(PgRow pg, Optional<DiskId> target) {

@@ -32,11 +32,13 @@ final class RebalanceAdmin {
     private final MetaLog metaLog;
     private final FreshReads reads;
     private final StateCache cache;
+    private final Heartbeats heartbeats;
 
-    RebalanceAdmin(MetaLog metaLog, FreshReads reads, StateCache cache) {
+    RebalanceAdmin(MetaLog metaLog, FreshReads reads, StateCache cache, Heartbeats heartbeats) {
         this.metaLog = metaLog;
         this.reads = reads;
         this.cache = cache;
+        this.heartbeats = heartbeats;
     }
 
     Message answer(AdminRequest.ControlRebalance request) {
@@ -71,7 +73,11 @@ final class RebalanceAdmin {
         ClusterMap map = cache.map(reader);
         ToLongFunction<PgId> bytes = reader.slotBytes(map);
         SpreadBounds bounds = new SpreadBounds(map);
-        Map<Stage, List<SlotMove>> stages = moves.stream().collect(Collectors.groupingBy(move -> move.stage(map, bounds)));
+        MoveTargets.Sizes sizes = new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), bytes);
+        Map<Stage, List<SlotMove>> stages = moves.stream().collect(Collectors.groupingBy(move -> {
+            Stage stage = move.stage(map, bounds);
+            return stage == Stage.WAITING && !sizes.fits(move.pg(), map.disk(move.to()).orElseThrow(), 0) ? Stage.OVERTAKEN : stage;
+        }));
         List<SlotMove> waiting = stages.getOrDefault(Stage.WAITING, List.of());
         List<SlotMove> moving = stages.getOrDefault(Stage.MOVING, List.of());
         Map<DiskId, Long> now = RebalancePlanner.bytesAfter(map, bytes, List.of());

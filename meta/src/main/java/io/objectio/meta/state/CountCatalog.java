@@ -108,11 +108,10 @@ final class CountCatalog {
                 .mapToLong(loss -> loss.slots().on(pg, disk) * loss.sum().blobs()).sum()).sum();
     }
 
-    /** Is there a blob in the group of which too few shards are there now? */
-    static boolean anyLost(Rows rows, PgRow pg) {
+    /** As {@link GroupLoss#needsSettled}, of any blob of the group. */
+    static boolean needsSettled(Rows rows, PgRow pg, int slot) {
         ClusterMap map = PlacementCatalog.mapOf(rows, pg);
-        return losses(rows, pg.id()).stream()
-                .anyMatch(loss -> !loss.sum().none() && Integer.bitCount(loss.slots().gone(map, pg)) > pg.scheme().m());
+        return losses(rows, pg.id()).stream().anyMatch(loss -> loss.judged(map, pg).needsSettled(pg, slot));
     }
 
     static Counts read(Rows rows, ClusterMap map) {

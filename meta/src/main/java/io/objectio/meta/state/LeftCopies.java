@@ -82,7 +82,7 @@ final class LeftCopies {
 
     private static void tidy(RowBatch rows, PgRow pg, BlobId blob, int slot) {
         ShardHomes.of(BlobCatalog.exceptions(rows, pg.id(), blob), slot).flatMap(ShardException::elsewhere)
-                .filter(at -> ShardJudge.durable(rows, at.disk(), at.incarnation()))
+                .filter(at -> ShardHomes.ofThisLife(rows, at))
                 .filter(at -> ShardHomes.row(pg, blob, slot, at.disk(), at.incarnation()).isEmpty())
                 .ifPresent(_ -> BlobCatalog.setException(rows, pg, blob, slot, Optional.empty()));
     }

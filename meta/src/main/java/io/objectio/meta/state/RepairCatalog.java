@@ -13,6 +13,7 @@ import io.objectio.meta.store.Rows;
 import io.objectio.protocol.meta.MetaResponse.BlobRow;
 import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.meta.MetaResponse.RepairBlobs;
+import io.objectio.protocol.meta.MetaResponse.ShardException;
 import io.objectio.protocol.meta.Mutation.SlotAdvanced;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.wire.FieldReader;
@@ -133,7 +134,11 @@ final class RepairCatalog {
 
     private RepairBlob blob(PgRow group, BlobId blob, BlobRecord record, boolean mayHaveExceptions) {
         return new RepairBlob(new BlobRow(group.id(), group.epoch(), blob, record.length(), record.plainCrc(), record.shardCrcs(),
-                mayHaveExceptions ? BlobCatalog.exceptions(rows, group.id(), blob) : List.of()), BlobOwners.known(rows, blob, record));
+                mayHaveExceptions ? exceptions(group, blob) : List.of()), BlobOwners.known(rows, blob, record));
+    }
+
+    private List<ShardException> exceptions(PgRow group, BlobId blob) {
+        return BlobCatalog.exceptions(rows, group.id(), blob).stream().map(row -> ShardHomes.current(rows, row)).toList();
     }
 
     private static boolean kept(BlobRecord record) { return record.life() != BlobRecord.Life.CONDEMNED; }

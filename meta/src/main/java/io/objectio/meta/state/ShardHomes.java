@@ -6,6 +6,7 @@ import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.ShardId;
+import io.objectio.meta.store.Rows;
 import io.objectio.protocol.meta.MetaResponse.Elsewhere;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
 import java.util.List;
@@ -46,16 +47,25 @@ final class ShardHomes {
     }
 
     /** May the disk hold another shard of the blob? Two on one disk are lost together. */
-    static boolean holdsAnother(PgRow pg, List<ShardException> exceptions, ShardId shard, DiskId disk) {
+    static boolean holdsAnother(Rows rows, PgRow pg, List<ShardException> exceptions, ShardId shard, DiskId disk) {
         for (int index = 0; index < pg.slots().size(); index++) {
             Optional<ShardException> exception = of(exceptions, index);
             boolean holds = exception.isPresent()
-                    ? exception.get().elsewhere().filter(at -> at.disk().equals(disk)).isPresent()
+                    ? exception.get().elsewhere().filter(at -> at.disk().equals(disk) && ofThisLife(rows, at)).isPresent()
                     : pg.slots().get(index).names(disk);
             if (index != shard.index() && holds) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** The row as it counts now: a disk that came back empty has nothing of its earlier life, whose rows nobody goes through. */
+    static ShardException current(Rows rows, ShardException row) {
+        return new ShardException(row.index(), row.elsewhere().filter(at -> ofThisLife(rows, at)));
+    }
+
+    static boolean ofThisLife(Rows rows, Elsewhere at) {
+        return PlacementCatalog.disk(rows, at.disk()).filter(disk -> disk.incarnation().equals(at.incarnation())).isPresent();
     }
 }

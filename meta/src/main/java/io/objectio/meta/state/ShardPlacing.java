@@ -47,7 +47,7 @@ final class ShardPlacing {
         PgRow pg = found.get();
         List<ShardException> exceptions = BlobCatalog.exceptions(rows, shard.pg(), shard.blob());
         Optional<ShardException> known = ShardHomes.of(exceptions, shard.index());
-        if (known.isEmpty() || ShardHomes.holdsAnother(pg, exceptions, shard, command.disk())) {
+        if (known.isEmpty() || ShardHomes.holdsAnother(rows, pg, exceptions, shard, command.disk())) {
             return new MutationAnswer.Done();
         }
         Optional<ShardException> row = ShardHomes.row(pg, shard.blob(), shard.index(), command.disk(), command.incarnation());
@@ -87,7 +87,7 @@ final class ShardPlacing {
         if (place.equals(Optional.of(placed.disk()))) {
             return new MutationAnswer.Done();
         }
-        if (!place.equals(Optional.of(command.from())) || ShardHomes.holdsAnother(pg, exceptions, shard, placed.disk())) {
+        if (!place.equals(Optional.of(command.from())) || ShardHomes.holdsAnother(rows, pg, exceptions, shard, placed.disk())) {
             throw new Refusal(MetaError.STALE,
                     shard + " has left disk " + command.from() + ", or disk " + placed.disk() + " has another shard of its blob");
         }

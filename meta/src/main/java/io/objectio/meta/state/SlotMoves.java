@@ -65,7 +65,7 @@ final class SlotMoves {
     static MutationAnswer retarget(Step step, RetargetMove command) {
         Optional<PgRow> pg = moving(step.rows(), command.pg(), command.pgEpoch(), command.slot())
                 .filter(row -> row.slots().get(command.slot()).current().equals(command.from()))
-                .filter(row -> mayForget(step.rows(), row, row.slots().get(command.slot())))
+                .filter(row -> mayForget(step.rows(), row, command.slot()))
                 .filter(row -> !row.names(command.to()) && PlacementCatalog.disk(step.rows(), command.to()).isPresent());
         if (pg.isPresent()) {
             Slot before = pg.get().slots().get(command.slot());
@@ -177,7 +177,7 @@ final class SlotMoves {
         Slots was = Slots.of(before, blob, exceptions);
         boolean lost = !advance.upToDate()
                 && LostCatalog.lostSince(rows, shard, command.target(), command.incarnation(), command.lossesSeen());
-        if (placed && !lost && !ShardHomes.holdsAnother(before, exceptions, shard, command.target())
+        if (placed && !lost && !ShardHomes.holdsAnother(rows, before, exceptions, shard, command.target())
                 && (!advance.marked().contains(blob) || CondemnedCatalog.reclaimed(rows, shard, command.target(), advance.oldestOpen()))) {
             BlobCatalog.recount(rows, losses, before.id(), blob, record, was, Slots.of(after, blob, exceptions));
             return;
@@ -219,14 +219,15 @@ final class SlotMoves {
 
     /**
      * May a move to another disk forget what is settled on the present one? Not while that disk is there and the one before is not. Nor when it is away
-     * and may come back, as long as a blob of the group cannot be read without it.
+     * and may come back, as long as a blob that is settled there cannot be read.
      */
-    private static boolean mayForget(Rows rows, PgRow pg, Slot slot) {
+    private static boolean mayForget(Rows rows, PgRow pg, int index) {
+        Slot slot = pg.slots().get(index);
         if (slot.previous().filter(disk -> there(rows, disk)).isPresent()) {
             return true;
         }
         boolean comesBack = PlacementCatalog.disk(rows, slot.current()).filter(disk -> disk.state() != DiskState.FAILED).isPresent();
-        return !there(rows, slot.current()) && !(comesBack && CountCatalog.anyLost(rows, pg));
+        return !there(rows, slot.current()) && !(comesBack && CountCatalog.needsSettled(rows, pg, index));
     }
 
     /** Are the bytes of the disk there, by the rows? */

@@ -44,6 +44,7 @@ class MovePlanningTest {
     private List<String> racks = List.of("a", "a", "a", "a", "a", "a", "a", "a");
     private final List<Slot> slots = new ArrayList<>(IntStream.rangeClosed(1, 6).mapToObj(number -> Slot.of(disk(number))).toList());
     private int gone = 1;
+    private long free = 1000;
     private int objects = 10;
     private boolean complete;
 
@@ -58,8 +59,8 @@ class MovePlanningTest {
                 .toList();
         PgRow group = new PgRow(PG, CodingScheme.RS_4_2, EPOCH, slots);
         return planning.plan(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks, List.of(group)),
-                _ -> List.of(new GroupLoss(gone, 0, 0, objects, 0)), (_, _) -> complete, wanted,
-                new MoveTargets.Sizes(DiskRow::capacityBytes, _ -> 1), seconds * SECOND);
+                _ -> List.of(new GroupLoss(gone, 0, 0, -1, objects, 0)), (_, _) -> complete, wanted,
+                new MoveTargets.Sizes(_ -> free, _ -> 1), seconds * SECOND);
     }
 
     @Test
@@ -297,5 +298,49 @@ class MovePlanningTest {
         wanted = Set.of(new SlotMove(PG, 2, disk(3), disk(7)));
 
         assertThat(plan(0)).isEmpty();
+    }
+
+    @Test
+    @DisplayName("D6: good shards do not go back and forth between disks that are too full for them")
+    void aDrainWaitsAtItsFullTargetWhileNoOtherHasRoom() {
+        free = 60;
+        states.put(3, DiskState.DRAINING);
+        states.put(7, DiskState.FULL);
+        slots.set(2, Slot.moving(disk(3), disk(7)));
+        assertThat(plan(0)).isEmpty();
+    }
+
+    @Test
+    void aRebalanceTurnsBackFromAFullTargetAndDoesNotBeginAgain() {
+        free = 60;
+        wanted = Set.of(new SlotMove(PG, 2, disk(3), disk(7)));
+        assertThat(plan(0)).isEmpty();
+        states.put(7, DiskState.FULL);
+        slots.set(2, Slot.moving(disk(3), disk(7)));
+        assertThat(plan(0)).containsExactly(new Command.CancelMove(PG, 2, disk(7), disk(3), EPOCH));
+    }
+
+    @Test
+    void aMisplacedSlotMovesOnceThereIsRoomThoughTheMapIsTheSame() {
+        racks = List.of("a", "a", "a", "b", "b", "c", "d", "d");
+        free = 60;
+        assertThat(plan(0)).isEmpty();
+        free = 1000;
+        assertThat(plan(301)).singleElement().isInstanceOf(Command.BeginMove.class);
+    }
+
+    @Test
+    void goodShardsStayWhereTheyWereWhenTheirOnlyTargetFails() {
+        states.putAll(Map.of(3, DiskState.DRAINING, 7, DiskState.FAILED, 8, DiskState.FAILED));
+        slots.set(2, Slot.moving(disk(3), disk(7)));
+        assertThat(plan(0)).containsExactly(new Command.CancelMove(PG, 2, disk(7), disk(3), EPOCH));
+    }
+
+    @Test
+    void anEmptiedGroupIsNotSpreadAgainstAnOrderThatWouldMoveItBack() {
+        objects = 0;
+        assertThat(plan(0)).singleElement().isInstanceOfSatisfying(Command.BeginMove.class,
+                begin -> wanted = Set.of(new SlotMove(PG, begin.slot(), begin.to(), begin.from())));
+        assertThat(plan(1)).isEmpty();
     }
 }

@@ -39,7 +39,7 @@ class RepairOrderTest {
     }
 
     private static GroupLoss loss(int gone, int missing, int elsewhere, long pairs, long garbage) {
-        return new GroupLoss(gone, missing, elsewhere, pairs, garbage);
+        return new GroupLoss(gone, missing, elsewhere, 0, pairs, garbage);
     }
 
     private static List<Candidate> candidates(Map<PgRow, List<GroupLoss>> groups, Map<Work, Long> seen) {

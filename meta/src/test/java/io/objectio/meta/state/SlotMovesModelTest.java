@@ -288,9 +288,8 @@ class SlotMovesModelTest {
             Optional<ShardException> exception = row.exceptions().stream().filter(one -> one.index() == index).findFirst();
             List<Held> claims = new ArrayList<>();
             if (exception.isPresent()) {
-                Optional<Elsewhere> at = exception.get().elsewhere();
-                at.filter(place -> place.incarnation().equals(life(place.disk())))
-                        .ifPresent(place -> claims.add(new Held(place.disk(), place.incarnation(), shard)));
+                Optional<Elsewhere> at = exception.get().elsewhere().filter(place -> place.incarnation().equals(life(place.disk())));
+                at.ifPresent(place -> claims.add(new Held(place.disk(), place.incarnation(), shard)));
                 at.ifPresent(place -> assertThat(disks.add(place.disk())).as("two shards of " + row + " on " + place.disk()).isTrue());
             } else {
                 slot.homes(row.blob()).stream().limit(slot.settled(row.blob()) ? 2 : 1).filter(disk -> !disk.equals(Slot.NOWHERE))

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The moves of a slot and what they say of blobs; slot 0 of the group is on disk 1, disks 7 and 8 are free. */
@@ -258,6 +259,42 @@ class SlotMovesTest {
         assertThat(slot()).isEqualTo(Slot.moving(A, C));
         driver.finishTasks();
         assertThat(condemned(7)).as("it may come back before the others are made").isEmpty();
+    }
+
+    @Test
+    @DisplayName("S15: what a stand-in had before it was replaced is missing, and the new disk is free for any shard of the blob")
+    void aStandInThatCameBackEmptyHoldsNothing() {
+        BlobId third = put("third", C);
+        driver.register(4, report(7, LIFE, DiskState.HEALTHY), report(8, LIFE.next(), DiskState.HEALTHY));
+        var told = (MetaResponse.RepairBlobs) driver.ask(new MetaRequest.GetRepairBlobs(PG, List.of(third)));
+        assertThat(told.blobs().getFirst().row().exceptions()).containsExactly(ShardHomes.missing(0));
+        ShardId other = new ShardId(PG, third, 1);
+        driver.submitWithout(new Mutation.ShardsLost(disk(2), LIFE, List.of(other)));
+        driver.submitWithout(new Mutation.ShardPlaced(other, C, LIFE.next(), losses()));
+        assertThat(missing()).containsExactly(2L, 1L, 0L);
+    }
+
+    @Test
+    void aRowThatRepeatsTheSlotGoesThoughItsDiskHasJustFailed() {
+        begin(B);
+        advance(Optional.empty(), second, first, second);
+        put("third", B);
+        end();
+        fail(7);
+        driver.finishTasks();
+        assertThat(exceptions("third")).isEmpty();
+    }
+
+    @Test
+    void doesNotWaitForADiskThatHasNothingOfTheLostBlob() {
+        fail(1);
+        begin(B);
+        advance(Optional.empty(), first, first);
+        driver.submitWithout(new Mutation.ShardsLost(disk(2), LIFE, List.of(new ShardId(PG, second, 1))));
+        driver.submitWithout(new Mutation.ShardsLost(disk(3), LIFE, List.of(new ShardId(PG, second, 2))));
+        driver.submitWithout(new Mutation.DiskChanged(B, LIFE, DiskState.AWAY, "unplugged"));
+        driver.lead(new Command.RetargetMove(PG, 0, B, C, pg().epoch()));
+        assertThat(slot().current()).isEqualTo(C);
     }
 
     @Test
