@@ -9,6 +9,7 @@ import io.objectio.protocol.meta.RepairTask;
 import io.objectio.repair.plan.BlobPlan;
 import io.objectio.repair.plan.Outcome;
 import io.objectio.repair.plan.RepairPlanner;
+import io.objectio.repair.plan.SlotAdvance;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ final class ExceptionsRun implements TaskRun {
     private final ConcurrentMap<String, BlobId> places;
     private final String name;
     private String cause = "";
+    private boolean wholeGroup;
     private int told;
     private int mended;
 
@@ -50,9 +52,10 @@ final class ExceptionsRun implements TaskRun {
     public Result run() throws OutOfReachException, InterruptedException {
         long from = tools.ticker().nanos();
         Optional<BlobId> after = Optional.ofNullable(places.get(name));
+        wholeGroup = task.spares() < 0 && strandedForTheLost();
         boolean more = true;
         while (more && tools.ticker().nanos() - from < TURN_NANOS) {
-            MetaResponse.RepairBlobs page = tools.meta().list(task.pg(), after, task.gone(), PAGE_BLOBS);
+            MetaResponse.RepairBlobs page = tools.meta().list(task.pg(), after, wholeGroup ? -1 : task.gone(), PAGE_BLOBS);
             Optional<BlobId> stopped = work(page, from);
             if (rebuilding.recalled()) {
                 break;
@@ -77,6 +80,14 @@ final class ExceptionsRun implements TaskRun {
                 : Result.waits(cause.isEmpty() ? "nothing can be moved now" : cause);
     }
 
+    /** The blobs of this task may keep a slot waiting for its disk. Those without rows must not wait with them, where they can be read. */
+    private boolean strandedForTheLost() throws OutOfReachException, InterruptedException {
+        MetaResponse.RepairBlobs first = tools.meta().list(task.pg(), Optional.empty(), -1, 1);
+        ClusterMap map = tools.meta().mapWith(first.group());
+        return first.group().slots().stream().anyMatch(slot -> SlotAdvance.stranded(map, slot))
+                && first.last().filter(blob -> !SlotAdvance.heldUp(first.group(), blob, map::there)).isPresent();
+    }
+
     /** The last blob that was worked on, if the turn has ended before the page. */
     private Optional<BlobId> work(MetaResponse.RepairBlobs page, long turnBegan) throws OutOfReachException, InterruptedException {
         if (page.blobs().isEmpty()) {
@@ -87,7 +98,7 @@ final class ExceptionsRun implements TaskRun {
         tools.failedTries().see(map, tools.ticker().nanos());
         List<BlobPlan> plans = new ArrayList<>();
         for (RepairBlob blob : page.blobs()) {
-            BlobPlan plan = planner.plan(blob, Set.of(), false);
+            BlobPlan plan = wholeGroup ? planner.planAll(blob) : planner.planExceptions(blob);
             tools.failedTries().rests(plan, tools.ticker().nanos()).ifPresentOrElse(why -> cause = why, () -> plans.add(plan));
         }
         while (!plans.isEmpty() && !rebuilding.recalled()) {

@@ -2,6 +2,7 @@ package io.objectio.repair.execute;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
@@ -130,11 +131,13 @@ final class MoveRun implements TaskRun {
         Set<ShardId> elsewhere = Placing.tell(tools.meta(), map, plans, made, page);
         rebuilt += elsewhere.size();
         Placing.reportDamaged(tools.meta(), made.values());
+        HoldUps holdUps = new HoldUps(tools, map, group, made);
+        holdUps.lookForBadSectors(task.lease());
         boolean advanced = false;
         Set<BlobId> told = new HashSet<>(elsewhere.stream().map(ShardId::blob).toList());
         List<Integer> due = served(group).stream().filter(index -> !group.slots().get(index).settled(last)).toList();
         for (int index : due) {
-            advanced |= advance(map, page, index, plans, made, last, told);
+            advanced |= advance(map, page, index, steps(group, index, plans, made, holdUps), last, told);
         }
         if (!advanced && due.size() < served(group).size()) {
             leftBehind.addAll(due);
@@ -144,15 +147,21 @@ final class MoveRun implements TaskRun {
         return advanced ? Turn.AGAIN : Turn.STUCK;
     }
 
-    private boolean advance(ClusterMap map, MetaResponse.RepairBlobs page, int index, List<BlobPlan> plans,
-            Map<ShardId, Rebuilding.Made> made,
-            BlobId last, Set<BlobId> told) throws OutOfReachException, InterruptedException {
+    private static List<SlotAdvance.Step> steps(PgRow group, int index, List<BlobPlan> plans, Map<ShardId, Rebuilding.Made> made,
+            HoldUps holdUps) {
+        return plans.stream().filter(plan -> !group.slots().get(index).settled(plan.blob().row().blob())).map(plan -> {
+            ShardId shard = new ShardId(group.id(), plan.blob().row().blob(), index);
+            return new SlotAdvance.Step(shard.blob(), outcome(plan, index, made).map(outcome -> holdUps.judged(shard, outcome)));
+        }).toList();
+    }
+
+    private boolean advance(ClusterMap map, MetaResponse.RepairBlobs page, int index, List<SlotAdvance.Step> steps, BlobId last,
+            Set<BlobId> told)
+            throws OutOfReachException, InterruptedException {
         PgRow group = page.group();
         Slot slot = group.slots().get(index);
-        List<SlotAdvance.Step> steps = plans.stream().filter(plan -> !slot.settled(plan.blob().row().blob()))
-                .map(plan -> new SlotAdvance.Step(plan.blob().row().blob(), outcome(plan, index, made))).toList();
         Optional<SlotAdvance> found = SlotAdvance.over(steps);
-        Optional<DiskRow> target = map.disk(slot.current());
+        Optional<DiskRow> target = map.disk(slot.current()).filter(disk -> disk.state() != DiskState.FAILED);
         steps.stream().map(SlotAdvance.Step::outcome).filter(Optional::isPresent).map(Optional::get).forEach(this::remember);
         boolean throughout = steps.isEmpty() || found.filter(advance -> advance.to().equals(steps.getLast().blob())).isPresent();
         if (target.isEmpty() || (found.isEmpty() && !steps.isEmpty())) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,9 +46,10 @@ final class Rebuilding {
     /**
      * @param sources works out the indexes that it was made from, which only a check asks for; none where it was there already or was not made
      * @param damaged sources that were found so, whether or not the others were enough
+     * @param silent  sources that gave no answer, where it was not made
      */
-    record Made(Outcome outcome, Supplier<List<Integer>> sources, List<Finding> damaged) {
-        Made(Outcome outcome) { this(outcome, List::of, List.of()); }
+    record Made(Outcome outcome, Supplier<List<Integer>> sources, List<Finding> damaged, Set<DiskId> silent) {
+        Made(Outcome outcome) { this(outcome, List::of, List.of(), Set.of()); }
     }
 
     /** maker: whose OSD makes the shards, for itself and for others; bytes: to be written to each disk. */
@@ -238,13 +240,15 @@ final class Rebuilding {
                 case TargetResult.Placed _ -> {
                     gate.succeeded(place.disk());
                     figures.wrote(place.disk(), length);
-                    yield new Made(new Outcome.Durable(), () -> used(plan, place.index(), result.faults(), scheme), damaged(result));
+                    yield new Made(new Outcome.Durable(), () -> used(plan, place.index(), result.faults(), scheme), damaged(result),
+                            Set.of());
                 }
                 case TargetResult.AlreadyThere _ -> {
                     gate.succeeded(place.disk());
                     yield new Made(new Outcome.Durable());
                 }
-                case TargetResult.Failed failed -> new Made(outcome(plan, failed, result.faults()), List::of, damaged(result));
+                case TargetResult.Failed failed ->
+                    new Made(outcome(plan, failed, result.faults()), List::of, damaged(result), silent(result.faults()));
             };
             if (one.outcome() instanceof Outcome.NotNow(var why) && what instanceof TargetResult.Failed(var _, var disk, var reason, var _)
                     && targetsFault(reason)) {
@@ -253,14 +257,15 @@ final class Rebuilding {
             }
             made.put(key(plan, place.index()), one);
         }
-        if (unreachable(result.faults()) && Placing.outcome(plan, plan.firstTarget().index(), made) instanceof Outcome.Unrepairable) {
+        if (Placing.outcome(plan, plan.firstTarget().index(), made) instanceof Outcome.Unrepairable && !silent(result.faults()).isEmpty()) {
             detours.failed(plan.firstTarget(), maker);
             cutOff.add(plan);
         }
     }
 
-    private static boolean unreachable(List<SourceFault> faults) {
-        return faults.stream().anyMatch(fault -> fault.kind() == RebuildResult.Kind.UNREACHABLE);
+    private static Set<DiskId> silent(List<SourceFault> faults) {
+        return faults.stream().filter(fault -> fault.kind() == RebuildResult.Kind.UNREACHABLE).map(SourceFault::disk)
+                .collect(Collectors.toSet());
     }
 
     private static Optional<TargetResult> resultOf(RebuildResult result, int index) {
@@ -295,7 +300,7 @@ final class Rebuilding {
         String why = failed.reason() + ": " + failed.message();
         return switch (failed.reason()) {
             case TOO_FEW_SOURCES -> new Outcome.Unrepairable(why,
-                    plan.away() || unreachable(faults));
+                    plan.away() || !silent(faults).isEmpty());
             case WRONG_CRC, DIFFERENT_BYTES, BAD_REQUEST -> new Outcome.Unrepairable(why, false);
             case UNKNOWN_DISK, DISK_FAILED, DISK_AWAY, DISK_FULL, BUSY, STALE_EPOCH, BAD_SEQUENCE, ABSENT, CORRUPT, FENCED ->
                 new Outcome.NotNow(why);

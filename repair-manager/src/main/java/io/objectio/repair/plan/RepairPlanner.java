@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
  * the same, it cannot go home and is in the way      another stand-in
  * doubted (read and found bad)                       where it is; if that takes nothing now, as if it were MISSING
  * asked for, its disk is gone and its slot moves     the slot's new disk, ahead of the cursor
+ * the same, the new disk is gone too                 a stand-in
  * </pre>
  *
  * <p>A target never has another shard of the blob, now or by its slots. Sources are asked from the blob's own starting point on, so that many
@@ -88,6 +90,16 @@ public final class RepairPlanner {
         return planAnew(blob, doubted, false, asked);
     }
 
+    /** What its rows ask for. Where no cursor can come to it, also what is gone with a disk: its stand-ins may be the sources that other blobs lack. */
+    public BlobPlan planExceptions(RepairBlob blob) {
+        return SlotAdvance.heldUp(group, blob.row().blob(), map::there) ? planAll(blob) : plan(blob, Set.of(), false);
+    }
+
+    /** What its rows ask for, and what is gone with the disks of moving slots. */
+    public BlobPlan planAll(RepairBlob blob) {
+        return planAhead(blob, Set.of(), IntStream.range(0, group.slots().size()).boxed().collect(Collectors.toSet()));
+    }
+
     private int firstSource(RepairBlob blob) {
         boolean small = blob.row().length() <= (long) group.scheme().k() * Crc.GRANULE_BYTES;
         return Math.floorMod(blob.row().blob().counter() / (small ? SAME_SOURCES : 1), group.slots().size());
@@ -105,9 +117,11 @@ public final class RepairPlanner {
                 planException(blob, shard, slot, exception.get().elsewhere(), taken, targets, stuck);
             } else if (doubted.contains(shard)) {
                 planMending(blob, shard, slot, exception.flatMap(ShardException::elsewhere), taken, targets, stuck);
+            } else if (ahead.contains(shard) && SlotAdvance.stranded(map, slot)) {
+                planException(blob, shard, slot, Optional.empty(), taken, targets, stuck);
             } else if (slot.moving() && !slot.settled(blob.row().blob())
                     && (advance || (ahead.contains(shard) && !map.there(slot.home(blob.row().blob()))))) {
-                if (map.writable(slot.current())) {
+                if (map.writable(slot.current()) && (advance || !holdsOther(blob, shard, slot.current()))) {
                     targets.add(new Target(place(shard, slot.current()), advance ? Purpose.ADVANCE : Purpose.REPLACE));
                 } else if (map.there(slot.current()) && !map.there(slot.home(blob.row().blob()))) {
                     planException(blob, shard, slot, Optional.empty(), taken, targets, stuck);

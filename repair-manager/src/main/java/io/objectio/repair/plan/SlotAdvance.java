@@ -1,9 +1,14 @@
 package io.objectio.repair.plan;
 
+import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.PgRow;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
+import io.objectio.common.id.DiskId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * How far a moving slot's cursor may go over the blobs of a slice, and which of them it finds on the new disk.
@@ -13,8 +18,8 @@ import java.util.Optional;
  * is durable on the new disk                   passes it
  * has an exception row for the slot            passes it
  * cannot be rebuilt from what there is         passes it: it becomes an exception, and stops nothing
- * cannot be rebuilt while others cannot be     stops before it, unless a later blob could be rebuilt: sources that are away come back, and
- * asked                                        a row for each blob of the group would be the price of impatience
+ * cannot be rebuilt while the whole group is   stops before it, unless a later blob could be rebuilt: sources that are away come back, and
+ * held up                                      a row for each blob of the group would be the price of impatience
  * failed because of the target                 stops before it
  * </pre>
  *
@@ -50,5 +55,15 @@ public record SlotAdvance(BlobId to, List<BlobId> placed) {
             to = Optional.of(step.blob());
         }
         return to.map(last -> new SlotAdvance(last, placed));
+    }
+
+    /** Do too few disks of the group's slots answer for any blob at that place, unless it has shards on others? */
+    public static boolean heldUp(PgRow group, BlobId at, Predicate<DiskId> answers) {
+        return group.slots().stream().filter(slot -> answers.test(slot.home(at))).count() < group.scheme().k();
+    }
+
+    /** Has a moving slot neither of its disks? It stays so while a blob that cannot be read has a shard on the new one. */
+    public static boolean stranded(ClusterMap map, Slot slot) {
+        return !map.there(slot.current()) && slot.previous().filter(disk -> !map.there(disk)).isPresent();
     }
 }

@@ -69,6 +69,8 @@ final class FakeCluster implements Rpc {
     final Map<Integer, DiskState> states = new HashMap<>();
     final Map<DiskId, Set<ShardId>> good = new HashMap<>();
     final Map<DiskId, Set<ShardId>> damaged = new HashMap<>();
+    /** On a bad sector, or on a dead disk that the map has as readable. */
+    private final Set<ShardId> unreadable = new HashSet<>();
     final TreeMap<BlobId, Map<Integer, Optional<DiskId>>> blobs = new TreeMap<>();
     final List<Slot> slots = new ArrayList<>(IntStream.rangeClosed(1, 6).mapToObj(number -> Slot.of(disk(number))).toList());
     final List<RepairTask.CheckedBlob> doubted = new ArrayList<>();
@@ -110,6 +112,13 @@ final class FakeCluster implements Rpc {
     void rot(int number) {
         damaged.put(disk(number), new HashSet<>(on(disk(number))));
         on(disk(number)).clear();
+    }
+
+    /** The shard at its first home. */
+    void spoil(long counter, int index) {
+        ShardId shard = new ShardId(PG, blob(counter), index);
+        on(disk(index + 1)).remove(shard);
+        unreadable.add(shard);
     }
 
     static DiskId disk(int number) { return new DiskId(7, number); }
@@ -333,7 +342,7 @@ final class FakeCluster implements Rpc {
                 ? new ShardCheck.Intact(shard, 1024, shard.index() + 1)
                 : damaged.getOrDefault(disk, Set.of()).contains(shard)
                         ? new ShardCheck.Corrupt(shard, shard.index() + 1, 99)
-                        : new ShardCheck.Missing(shard);
+                        : unreadable.contains(shard) ? new ShardCheck.Unreadable(shard, "EIO") : new ShardCheck.Missing(shard);
     }
 
     private RebuildResult rebuild(String address, RebuildBlob wanted) {
@@ -346,8 +355,11 @@ final class FakeCluster implements Rpc {
                 .filter(source -> damaged.getOrDefault(source.disk(), Set.of()).contains(new ShardId(PG, wanted.blob(), source.index())))
                 .map(source -> new RebuildResult.SourceFault(source.index(), source.disk(), RebuildResult.Kind.CORRUPT, "crc"))
                 .collect(Collectors.toCollection(ArrayList::new));
-        wanted.sources().stream().filter(source -> isCut(address, source.address())).forEach(
-                source -> faults.add(new RebuildResult.SourceFault(source.index(), source.disk(), RebuildResult.Kind.UNREACHABLE, "cut")));
+        wanted.sources().stream()
+                .filter(source -> isCut(address, source.address()) || unreadable.contains(new ShardId(PG, wanted.blob(), source.index())))
+                .forEach(
+                        source -> faults
+                                .add(new RebuildResult.SourceFault(source.index(), source.disk(), RebuildResult.Kind.UNREACHABLE, "cut")));
         List<TargetResult> results = new ArrayList<>();
         for (RebuildBlob.Place target : wanted.targets()) {
             ShardId shard = new ShardId(wanted.pg(), wanted.blob(), target.index());

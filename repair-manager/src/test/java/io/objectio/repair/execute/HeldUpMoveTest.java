@@ -6,14 +6,18 @@ import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.RepairTask;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("R22, R23: what cannot be made in a move stops nothing that can")
@@ -62,5 +66,66 @@ class HeldUpMoveTest {
         move();
 
         assertThat(cluster.moved()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 67108864", "5, 12, 67108864", "1, 800, 4096", "1000, 1000, 4096"})
+    void badSectorsOnAThirdDiskCostOnlyTheirBlobs(int first, int last, int blobBytes) throws Exception {
+        cluster.blobBytes = blobBytes;
+        cluster.lose(3, 7);
+        cluster.lose(4, 8);
+        IntStream.rangeClosed(first, last).forEach(counter -> cluster.spoil(counter, 0));
+        move();
+        assertThat(cluster.moved()).isTrue();
+        assertThat(cluster.lacking()).hasSize(3 * (last - first + 1));
+    }
+
+    @Test
+    void aThirdDiskThatGivesNothingIsWaitedFor() throws Exception {
+        cluster.lose(3, 7);
+        cluster.lose(4, 8);
+        IntStream.rangeClosed(1, BLOBS).forEach(counter -> cluster.spoil(counter, 0));
+        move();
+        assertThat(cluster.slots.get(2).settled()).isEmpty();
+    }
+
+    @Test
+    void theCursorPassesBlobsThatWereWrittenWithFiveShards() throws Exception {
+        cluster.lose(3, 7);
+        cluster.states.put(4, DiskState.AWAY);
+        IntStream.rangeClosed(1, 500).forEach(this::neverWritten);
+        move();
+        assertThat(cluster.moved()).isTrue();
+    }
+
+    @Test
+    void aSlotThatWaitsForItsTargetBecauseOfOneBlobLeavesNoOtherShort() throws Exception {
+        cluster.lose(3, 7);
+        move();
+        cluster.states.putAll(Map.of(4, DiskState.AWAY, 7, DiskState.AWAY));
+        neverWritten(5);
+        exceptions(3);
+        assertThat(cluster.lacking()).filteredOn(shard -> shard.index() == 2).containsExactly(new ShardId(PG, blob(5), 2));
+    }
+
+    @Test
+    void aBlobThatOnlyItsStandInKeepsReadableDoesNotWaitForTheCursor() throws Exception {
+        cluster.blobs.get(blob(900)).put(0, Optional.of(disk(8)));
+        cluster.on(disk(8)).add(new ShardId(PG, blob(900), 0));
+        cluster.states.putAll(Map.of(1, DiskState.AWAY, 2, DiskState.AWAY));
+        cluster.lose(3, 7);
+        exceptions(2);
+        assertThat(cluster.place(blob(900), 2)).hasValue(disk(7));
+    }
+
+    private void neverWritten(int counter) {
+        cluster.on(disk(1)).remove(new ShardId(PG, blob(counter), 0));
+        cluster.blobs.get(blob(counter)).put(0, Optional.empty());
+    }
+
+    /** In one turn, as its time stands still. */
+    private void exceptions(int gone) throws Exception {
+        new ExceptionsRun(new RepairTask.Exceptions(1, 2 - gone, PG, gone), cluster.tools(() -> 0), new ConcurrentHashMap<>()).run();
+        assertThat(cluster.problems).isEmpty();
     }
 }
