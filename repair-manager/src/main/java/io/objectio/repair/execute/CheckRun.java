@@ -227,7 +227,8 @@ final class CheckRun implements TaskRun {
             ShardId shard = new ShardId(asked.pg(), asked.blob(), index);
             Optional<BlobPlan.Target> target = plan.targets().stream().filter(one -> one.place().index() == index).findFirst();
             Seen what = seen.getOrDefault(shard, new Seen(State.UNKNOWN, Optional.empty(), "there is no such shard"));
-            if (target.isPresent()) {
+            // One that is good and did not get home is good all the same.
+            if (target.isPresent() && (what.state() != State.GOOD || placed.contains(shard))) {
                 Rebuilding.Made one = made.get(new ShardId(asked.pg(), asked.blob(), index));
                 Outcome outcome = judged(Placing.outcome(plan, index, made), target.get().purpose(), what.state(), placed.contains(shard));
                 String problem = switch (outcome) {
@@ -245,9 +246,7 @@ final class CheckRun implements TaskRun {
                 rebuilt += problem.isEmpty() ? 1 : 0;
                 report.add(new RepairReport.Shard(asked.pg(), asked.blob(), index,
                         one == null || !problem.isEmpty() ? List.of() : one.sources().get(),
-                        target.get().purpose() == Purpose.REPLACE && !problem.isEmpty()
-                                ? what.disk()
-                                : Optional.of(target.get().place().disk()),
+                        problem.isEmpty() ? Optional.of(target.get().place().disk()) : what.disk(),
                         problem,
                         outcome instanceof Outcome.Unrepairable(var _, var passing) && (!passing || what.state() == State.DAMAGED)));
             } else {
@@ -266,10 +265,10 @@ final class CheckRun implements TaskRun {
 
     /** A copy that no row names has mended nothing; and what nobody could look at may be good when its disk is back. */
     private static Outcome judged(Outcome outcome, Purpose purpose, State state, boolean taken) {
-        if (outcome instanceof Outcome.Durable && purpose != Purpose.MEND && state != State.GOOD && !taken) {
+        if (outcome instanceof Outcome.Durable && purpose != Purpose.MEND && !taken) {
             return new Outcome.NotNow("it was made anew, but meta did not take its new place: that disk or the shard's rows have changed");
         }
-        return outcome instanceof Outcome.Unrepairable(var why, var _) && purpose == Purpose.REPLACE && state == State.UNKNOWN
+        return outcome instanceof Outcome.Unrepairable(var why, var _) && state == State.UNKNOWN
                 ? new Outcome.Unrepairable(why, true)
                 : outcome;
     }

@@ -9,6 +9,7 @@ import io.objectio.common.cluster.DiskState;
 import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -76,5 +77,14 @@ class CheckRunTest {
         cluster.lose(1, 7);
         List.of(2, 3).forEach(cluster::rot);
         assertThat(checkTheFirstShard(RepairTask.Check.ASKED).lasting()).isFalse();
+    }
+
+    @Test
+    @DisplayName("D20: a good shard that cannot go home is not listed as damaged")
+    void aGoodShardOnAStandInIsToldAsGoodWhereItLies() throws Exception {
+        cluster.on(disk(7)).addAll(cluster.on(disk(1)));
+        cluster.blobs.get(blob(1)).put(0, Optional.of(disk(7)));
+        cluster.refusing.add(1);
+        assertThat(checkTheFirstShard(1).disk()).hasValue(disk(7));
     }
 }
