@@ -106,7 +106,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.rest = new RoundRest(config);
         this.mapWaiters = new ChangeWaiters<>(scheduler, config.maxWaiting());
         this.accountWaiters = new ChangeWaiters<>(scheduler, config.maxWaiting());
-        this.desk = new RepairDesk(metaLog, cache, ticker);
+        this.desk = new RepairDesk(() -> metaLog.member().status().term(), metaLog::submit, Thread::startVirtualThread, cache, ticker);
         this.reads = new FreshReads(metaLog, config.readThreads(), Thread.ofPlatform().name("meta-read-", 0).daemon().factory(), faults);
         this.walks = new FreshReads(metaLog, config.readThreads(), LowPriority.threads("meta-walk-"), faults);
         this.work = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("meta-leader-work").daemon().factory());

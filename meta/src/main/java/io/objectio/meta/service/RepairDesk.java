@@ -16,6 +16,7 @@ import io.objectio.meta.state.Volume;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.meta.RepairTask.CheckedBlob;
@@ -31,6 +32,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -50,7 +54,9 @@ final class RepairDesk {
     private static final int CHECK_BLOBS = FindingChecks.MAX_BLOBS;
     private static final int MAX_TASKS = 64;
 
-    private final MetaLog metaLog;
+    private final LongSupplier currentTerm;
+    private final Function<Command, CompletableFuture<MutationAnswer>> submit;
+    private final Executor afterAnswer;
     private final StateCache cache;
     private final Ticker ticker;
     private final RepairLeases leases = new RepairLeases();
@@ -73,8 +79,12 @@ final class RepairDesk {
     private long lastChecks;
     private boolean keeping;
 
-    RepairDesk(MetaLog metaLog, StateCache cache, Ticker ticker) {
-        this.metaLog = metaLog;
+    /** submit: to the log; afterAnswer: may wait for the lock. */
+    RepairDesk(LongSupplier currentTerm, Function<Command, CompletableFuture<MutationAnswer>> submit, Executor afterAnswer,
+            StateCache cache, Ticker ticker) {
+        this.currentTerm = currentTerm;
+        this.submit = submit;
+        this.afterAnswer = afterAnswer;
         this.cache = cache;
         this.ticker = ticker;
     }
@@ -197,7 +207,7 @@ final class RepairDesk {
 
     /** Another term: this node leads anew and knows nothing. */
     private void reign() {
-        long current = metaLog.member().status().term();
+        long current = currentTerm.getAsLong();
         if (current != term) {
             term = current;
             leases.begin(term);
@@ -360,14 +370,14 @@ final class RepairDesk {
 
     /** The findings that are done count until the rows have taken over. No thread of Raft waits for the lock. */
     private void keep(Command.KeepDamaged news, List<ShardId> done) {
-        var _ = metaLog.submit(news).whenCompleteAsync((_, failure) -> {
+        var _ = submit.apply(news).whenCompleteAsync((_, failure) -> {
             if (failure == null) {
                 settle(done);
             } else {
                 log.warn("what was found damaged is not kept, its findings stay open shards={} reason={}",
                         news.found().size(), String.valueOf(failure.getMessage()));
             }
-        }, Thread::startVirtualThread);
+        }, afterAnswer);
     }
 
     /** What was leased and is not being worked on is there for others. */
@@ -387,7 +397,7 @@ final class RepairDesk {
         if (!keeping) {
             passes.toKeep(settings, now).ifPresent(kept -> {
                 keeping = true;
-                var _ = metaLog.submit(new Command.SetRepair(kept)).whenComplete((_, failure) -> kept(failure));
+                var _ = submit.apply(new Command.SetRepair(kept)).whenComplete((_, failure) -> kept(failure));
             });
         }
     }

@@ -35,7 +35,7 @@ public final class Worker implements AutoCloseable {
     private final OsdCalls osds;
     private final Tools tools;
     private final WorkerFigures figures = new WorkerFigures();
-    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(LowPriority.threads("repair-"));
+    private final ExecutorService threads;
     private final ConcurrentMap<Long, RepairTask> held = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, BlobId> places = new ConcurrentHashMap<>();
     private final Object endedLock = new Object();
@@ -47,6 +47,12 @@ public final class Worker implements AutoCloseable {
 
     /** run: a number that no start of this node had before. meta and rpc stay the caller's. */
     public Worker(RepairConfig config, NodeId node, long run, MetaDoor meta, Rpc rpc, Ticker ticker) {
+        this(config, node, run, meta, rpc, ticker, Executors.newThreadPerTaskExecutor(LowPriority.threads("repair-")));
+    }
+
+    /** threads: one for each task, which blocks; shut down with this. */
+    Worker(RepairConfig config, NodeId node, long run, MetaDoor meta, Rpc rpc, Ticker ticker, ExecutorService threads) {
+        this.threads = threads;
         this.node = node;
         this.run = run;
         this.osds = new OsdCalls(rpc);
@@ -106,7 +112,7 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    private void report() throws OutOfReachException, InterruptedException {
+    void report() throws OutOfReachException, InterruptedException {
         // Before the ended ones: what ends in between is told as both, and never as neither.
         List<Long> holding = List.copyOf(held.keySet());
         List<RepairReport.Ended> telling;

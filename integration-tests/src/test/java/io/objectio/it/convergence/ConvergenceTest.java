@@ -1,0 +1,26 @@
+package io.objectio.it.convergence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** -Dobjectio.convergence.seeds=N for more runs, -Dobjectio.convergence.first=N to begin there. */
+class ConvergenceTest {
+    private static final int SEEDS = Integer.getInteger("objectio.convergence.seeds", 60);
+    private static final long FIRST = Long.getLong("objectio.convergence.first", 1);
+
+    @Test
+    @DisplayName("D6, D20: healing comes to rest, has made all that can be made, and tells the true counts")
+    void healsAllThatCanBeHealed() {
+        long made = LongStream.range(FIRST, FIRST + SEEDS).parallel().map(seed -> {
+            try {
+                return new Convergence(seed).run();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }).sum();
+        assertThat(made).as("shards that repair has made").isGreaterThan(100L * (SEEDS - 1));
+    }
+}

@@ -1,0 +1,123 @@
+package io.objectio.it.convergence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DiskState;
+import io.objectio.common.id.DiskId;
+import io.objectio.common.placement.TargetPlanner;
+import io.objectio.meta.state.Counts;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What has to be true of a cluster. Each check throws an AssertionError. */
+final class Promises {
+    private final ModelCluster cluster;
+    private final ClusterMap map;
+    private final List<NamedShards> blobs;
+
+    Promises(ModelCluster cluster) {
+        this.cluster = cluster;
+        this.map = cluster.map();
+        this.blobs = cluster.blobs();
+    }
+
+    void always() {
+        each("a shard is not where the rows say", blob -> blob.copies().stream()
+                .allMatch(copy -> cluster.disk(copy.disk()).state == DiskState.FAILED || held(copy) || rotten(copy)));
+        each("a disk has two of its shards",
+                blob -> blob.copies().stream().map(NamedShards.Copy::disk).distinct().count() == blob.copies().size());
+    }
+
+    /** While the faults stay. */
+    void atRest() {
+        always();
+        each("it lacks a shard that a free disk could take", blob -> there(blob) == blob.group().slots().size() || !readable(blob)
+                || free(blob).allMatch(disk -> keptByAMove(blob, disk)));
+        each("rot stays on a disk that takes shards", blob -> !readable(blob)
+                || blob.copies().stream().noneMatch(copy -> rotten(copy) && map.writable(copy.disk()) && only(blob, copy)));
+        countsAreTrue();
+        each("it keeps a disk from being drained", blob -> blob.copies().stream().noneMatch(copy -> couldBeDrained(blob, copy)));
+    }
+
+    /** At rest, when all disks are well again. */
+    void whenAllIsWell() {
+        always();
+        each("it is not whole", blob -> there(blob) == blob.group().slots().size());
+        each("its group still moves", blob -> !blob.group().moving());
+        each("a shard is not at home", blob -> blob.row().exceptions().isEmpty() || swapped(blob));
+        countsAreTrue();
+        each("it has a copy too many", blob -> swapped(blob) || cluster.disks.stream().flatMap(disk -> disk.all().stream())
+                .filter(shard -> shard.blob().equals(blob.row().blob())).count() == blob.copies().size());
+        each("a host has more of its shards than it may", blob -> TargetPlanner.bound(map, blob.group().scheme())
+                .excess(blob.copies().stream().map(copy -> row(copy.disk())).toList()) == 0);
+    }
+
+    private void countsAreTrue() {
+        Counts told = cluster.read(cluster.leader::health);
+        long[] lacking = new long[told.missing().size() + 1];
+        blobs.forEach(blob -> lacking[Math.min(lacking.length - 1, blob.group().slots().size() - there(blob))]++);
+        assertThat(Stream.concat(told.missing().stream(), Stream.of(told.lost())).toList())
+                .as("operators are told: objects by the shards that they lack")
+                .isEqualTo(Arrays.stream(lacking).boxed().toList());
+    }
+
+    /** Shards that stand on each other's homes stay there if the first has no disk to step aside to. */
+    private boolean swapped(NamedShards blob) {
+        return blob.copies().stream().allMatch(copy -> blob.group().names(copy.disk())) && blob.row().exceptions().size() > 1
+                && blob.row().exceptions().stream().anyMatch(row -> !couldMove(blob, blob.copies().get(row.index())));
+    }
+
+    /** A move that waits for unreadable blobs keeps both of its disks, though this blob may need one of them only. */
+    private boolean keptByAMove(NamedShards blob, DiskRow disk) {
+        return anyUnreadable() && blob.copies().stream().filter(copy -> map.there(copy.disk()))
+                .map(copy -> blob.group().slots().get(copy.shard().index())).anyMatch(slot -> slot.moving() && slot.names(disk.id()));
+    }
+
+    /** Not asked where another shard has a stand-in: a slot moves only where all blobs of its group can. */
+    private boolean couldBeDrained(NamedShards blob, NamedShards.Copy copy) {
+        return row(copy.disk()).state() == DiskState.DRAINING && map.there(copy.disk()) && only(blob, copy) && couldMove(blob, copy)
+                && blob.row().exceptions().stream().allMatch(row -> row.index() == copy.shard().index()) && !anyUnreadable();
+    }
+
+    private boolean anyUnreadable() { return !blobs.stream().allMatch(this::readable); }
+
+    /** To a disk with plenty of room: good shards move slot by slot. */
+    private boolean couldMove(NamedShards blob, NamedShards.Copy copy) {
+        List<DiskRow> others = blob.copies().stream().filter(other -> !other.shard().equals(copy.shard())).map(other -> row(other.disk()))
+                .toList();
+        return free(blob).filter(disk -> cluster.disk(disk.id()).limit == ModelDisk.CAPACITY)
+                .anyMatch(disk -> TargetPlanner.bound(map, blob.group().scheme()).allows(others, disk));
+    }
+
+    private Stream<DiskRow> free(NamedShards blob) {
+        return map.disks().stream().filter(disk -> map.writable(disk.id()) && !blob.uses(disk.id()));
+    }
+
+    private boolean readable(NamedShards blob) {
+        return blob.shards(copy -> map.readable(copy.disk()) && held(copy)) >= blob.group().scheme().k();
+    }
+
+    private int there(NamedShards blob) { return blob.shards(copy -> map.there(copy.disk()) && held(copy)); }
+
+    private static boolean only(NamedShards blob, NamedShards.Copy copy) {
+        return blob.copies().stream().filter(other -> other.shard().equals(copy.shard())).count() == 1;
+    }
+
+    private boolean rotten(NamedShards.Copy copy) { return cluster.disk(copy.disk()).rotten.contains(copy.shard()); }
+
+    private boolean held(NamedShards.Copy copy) { return cluster.disk(copy.disk()).shards.contains(copy.shard()); }
+
+    private DiskRow row(DiskId disk) { return map.disk(disk).orElseThrow(); }
+
+    private void each(String otherwise, Predicate<NamedShards> kept) {
+        for (NamedShards blob : blobs) {
+            if (!kept.test(blob)) {
+                throw new AssertionError(otherwise + ": " + blob.row().blob() + " of " + blob.group() + " with " + blob.row().exceptions());
+            }
+        }
+    }
+}
