@@ -29,7 +29,7 @@ record Problem(boolean urgent, String what, String next) {
         writes(status).ifPresent(problems::add);
         metadata(status.meta(), isStandalone(status), problems);
         status.osds().stream().filter(osd -> osd.state() == OsdState.DOWN).map(osd -> down(osd, status)).forEach(problems::add);
-        status.disks().stream().filter(disk -> isUp(status, disk)).flatMap(disk -> disk(disk).stream()).forEach(problems::add);
+        status.disks().stream().filter(disk -> isUp(status, disk)).flatMap(disk -> disk(disk, status).stream()).forEach(problems::add);
         missing(status).ifPresent(problems::add);
         if (status.repairPaused()) {
             problems.add(new Problem(false, "Repair is paused: shards that are lost are not made anew.", "objectio-cli repair resume"));
@@ -68,8 +68,7 @@ record Problem(boolean urgent, String what, String next) {
         }
         boolean stopped = disks < SHARDS_TO_WRITE;
         return Optional.of(new Problem(stopped,
-                (stopped ? "Writes are refused: " : "Objects are written with five of their six shards: ") + disks
-                        + " disks take shards, and an object has six on different disks, five at least.",
+                (stopped ? "Writes are refused: " : "Objects are written with five of their six shards: ") + (disks == 1 ? "1 disk takes" : disks + " disks take") + " shards, and an object has six on different disks, five at least.",
                 "bring disks back that are away, or add one: objectio-cli osd disk-init, osd disk-add"));
     }
 
@@ -125,12 +124,16 @@ record Problem(boolean urgent, String what, String next) {
         return writable(status) < SHARDS ? "as far as there are disks to take them" : "by themselves";
     }
 
-    private static Optional<Problem> disk(Disk disk) {
+    private static Optional<Problem> disk(Disk disk, ClusterStatus status) {
         String which = "Disk " + disk.path() + " of " + disk.osd() + " is " + disk.state()
                 + (disk.errorText().isEmpty() ? "" : " (" + disk.errorText() + ")");
         if (disk.errorText().equals(DiskReport.COMPARING)) {
             return Optional.of(new Problem(false, which + ": the shards that it lacks are being counted.",
                     "wait; it becomes HEALTHY by itself: objectio-cli osd disk-status"));
+        }
+        if (status.lost() > 0 && (disk.state() == DiskState.FAILED || disk.state() == DiskState.AWAY)) {
+            return Optional.of(new Problem(false, which + ".", (disk.state() == DiskState.AWAY ? "mount it again" : "leave it in, repair reads what it still gives")
+                    + "; keep it while objects have too few shards, as it may have one that they need"));
         }
         return switch (disk.state()) {
             case HEALTHY, DRAINING -> Optional.empty();
@@ -150,7 +153,7 @@ record Problem(boolean urgent, String what, String next) {
         long lacking = status.missing().stream().skip(1).mapToLong(Long::longValue).sum();
         return lacking == 0
                 ? Optional.empty()
-                : Optional.of(new Problem(false, "Shards of " + Units.counted(lacking, "object") + " are missing; everything can be read.",
+                : Optional.of(new Problem(false, "Shards of " + Units.counted(lacking, "object") + " are missing; " + (status.lost() > 0 ? "these" : "everything") + " can be read.",
                         "they are rebuilt " + whenRepaired(status) + ": objectio-cli repair status --watch"));
     }
 

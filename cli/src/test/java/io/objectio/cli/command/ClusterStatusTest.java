@@ -104,6 +104,14 @@ class ClusterStatusTest {
     }
 
     @Test
+    void doesNotAskToReplaceADiskThatLostObjectsMayNeed() {
+        for (DiskState state : List.of(DiskState.FAILED, DiskState.AWAY)) {
+            status(cluster(allUp(), eightDisks(state), true, List.of(1500L, 20L, 0L), 4));
+            assertThat(console.out).contains("keep it while").doesNotContain("replace it", "everything can be read");
+        }
+    }
+
+    @Test
     void aLeaderThatCannotWriteItsLogIsNotHealthy() {
         AdminResponse.MetaStatus meta = new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5,
                 List.of(new AdminResponse.Member("meta1", true, false, 9, Optional.empty(), Optional.of(12_000L))));

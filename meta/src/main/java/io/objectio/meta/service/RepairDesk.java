@@ -191,7 +191,9 @@ final class RepairDesk {
 
     /** Empty while nothing goes on: then there is no end in sight. */
     synchronized Optional<Long> etaSeconds(Volume left) {
-        return candidates.isEmpty() && checks.isEmpty() && hints.size() == 0 ? Optional.empty() : rates.etaSeconds(left, ticker.nanos());
+        long now = ticker.nanos();
+        boolean allWait = candidates.stream().allMatch(one -> leases.waiting(new RepairLeases.Subject.Group(one.work()), now).isPresent());
+        return allWait && checks.isEmpty() && hints.size() == 0 ? Optional.empty() : rates.etaSeconds(left, now);
     }
 
     /** Objects that lack shards and that k good ones are known of. */

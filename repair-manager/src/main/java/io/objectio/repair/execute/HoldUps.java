@@ -62,7 +62,7 @@ final class HoldUps {
                 : outcome;
     }
 
-    /** A rebuild cannot tell a bad sector from a dead disk. Where either holds the slice up, asks that disk for other shards; attempt draws them. */
+    /** A FAILED disk answers for a bad sector as it does when it is dead. Where either holds the slice up, asks that disk for other shards; attempt draws them. */
     void lookForBadSectors(long attempt) throws OutOfReachException, InterruptedException {
         Optional<ShardId> first = made.keySet().stream().filter(shard -> !silent(shard).isEmpty() && heldUp(shard))
                 .min(Comparator.naturalOrder());
