@@ -68,7 +68,9 @@ record Problem(boolean urgent, String what, String next) {
         }
         boolean stopped = disks < SHARDS_TO_WRITE;
         return Optional.of(new Problem(stopped,
-                (stopped ? "Writes are refused: " : "Objects are written with five of their six shards: ") + (disks == 1 ? "1 disk takes" : disks + " disks take") + " shards, and an object has six on different disks, five at least.",
+                (stopped ? "Writes are refused: " : "Objects are written with five of their six shards: ")
+                        + (disks == 1 ? "1 disk takes" : disks + " disks take")
+                        + " shards, and an object has six on different disks, five at least.",
                 "bring disks back that are away, or add one: objectio-cli osd disk-init, osd disk-add"));
     }
 
@@ -131,9 +133,14 @@ record Problem(boolean urgent, String what, String next) {
             return Optional.of(new Problem(false, which + ": the shards that it lacks are being counted.",
                     "wait; it becomes HEALTHY by itself: objectio-cli osd disk-status"));
         }
+        if (disk.errorText().equals(DiskReport.READ_ONLY)) {
+            return Optional.of(new Problem(false, which + ": its OSD may not write there.",
+                    "look at its mount options, its owner and dmesg; if it stays so: docs/operations.md, Rescue a dying disk"));
+        }
         if (status.lost() > 0 && (disk.state() == DiskState.FAILED || disk.state() == DiskState.AWAY)) {
-            return Optional.of(new Problem(false, which + ".", (disk.state() == DiskState.AWAY ? "mount it again" : "leave it in, repair reads what it still gives")
-                    + "; keep it while objects have too few shards, as it may have one that they need"));
+            return Optional.of(new Problem(false, which + ".",
+                    (disk.state() == DiskState.AWAY ? "mount it again" : "leave it in, repair reads what it still gives")
+                            + "; keep it while objects have too few shards, as it may have one that they need"));
         }
         return switch (disk.state()) {
             case HEALTHY, DRAINING -> Optional.empty();
@@ -153,7 +160,9 @@ record Problem(boolean urgent, String what, String next) {
         long lacking = status.missing().stream().skip(1).mapToLong(Long::longValue).sum();
         return lacking == 0
                 ? Optional.empty()
-                : Optional.of(new Problem(false, "Shards of " + Units.counted(lacking, "object") + " are missing; " + (status.lost() > 0 ? "these" : "everything") + " can be read.",
+                : Optional.of(new Problem(false,
+                        "Shards of " + Units.counted(lacking, "object") + " are missing; " + (status.lost() > 0 ? "these" : "everything")
+                                + " can be read.",
                         "they are rebuilt " + whenRepaired(status) + ": objectio-cli repair status --watch"));
     }
 

@@ -4,6 +4,9 @@ import java.nio.file.Path;
 
 /** A disk cannot be opened or formatted. The message is for a person: what is wrong and what to do. */
 public final class DiskRefused extends Exception {
+    /** What the message of a disk ends with that is {@link Reason#DENIED}. */
+    public static final String MAKE_WRITABLE = ". Mount it for writing, and give the OSD's user the right to write there; under systemd, ReadWritePaths of the unit has to name it, too";
+
     private static final long serialVersionUID = 1;
 
     /** Why. None of them changed anything on the disk. */
@@ -54,7 +57,7 @@ public final class DiskRefused extends Exception {
             case NO_SPACE, EXISTS, FAILED -> Reason.IO_ERROR;
         };
         String next = reason == Reason.DENIED
-                ? ". Give the OSD's user the right to write there; under systemd, ReadWritePaths of the unit has to name it, too"
+                ? MAKE_WRITABLE
                 : "";
         return new DiskRefused(reason, "disk " + root + " cannot be used: " + cause.getMessage() + next, cause);
     }

@@ -5,6 +5,7 @@ import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.OsdId;
 import io.objectio.osd.disk.DiskCondition;
+import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.service.Disks;
 import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStats;
@@ -50,15 +51,17 @@ public final class DiskReports {
     }
 
     /** What the tables of the manual show under ERRORS: a word or two; the whole cause is in the log. */
-    private static String text(DiskState state, String cause) {
+    static String text(DiskState state, String cause) {
         return switch (state) {
             case FAILED -> cause.startsWith(BY_ORDER) ? cause.substring(BY_ORDER.length()) : illness(cause);
             case SUSPECT -> illness(cause);
-            case AWAY -> cause.startsWith(BY_ORDER) ? cause.substring(BY_ORDER.length()) : "not there";
+            case AWAY -> cause.startsWith(BY_ORDER) ? cause.substring(BY_ORDER.length()) : absence(cause);
             case FULL -> "full";
             case HEALTHY, DRAINING -> "";
         };
     }
+
+    private static String absence(String cause) { return cause.endsWith(DiskRefused.MAKE_WRITABLE) ? DiskReport.READ_ONLY : "not there"; }
 
     private static String illness(String cause) {
         if (cause.endsWith(DiskCondition.COMPARING)) {

@@ -18,6 +18,8 @@ public record DiskReport(DiskId disk, String path, Incarnation incarnation, Disk
         long freeBytes, long shards, long errors, String errorText, Optional<DiskMount> mount, DiskPace pace) {
     /** The errorText of a disk that is SUSPECT or FAILED only until its inventory was compared. */
     public static final String COMPARING = "comparing";
+    /** The errorText of a disk that is not open because its OSD may not write there. */
+    public static final String READ_ONLY = "read-only";
 
     /** Of one that is not open. */
     public DiskReport(DiskId disk, String path, Incarnation incarnation, DiskState state, long capacityBytes, long usedBytes,
