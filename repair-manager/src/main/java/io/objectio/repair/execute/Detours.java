@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,7 @@ final class Detours {
 
     Detours(Ticker ticker) { this.ticker = ticker; }
 
-    /** A source for each other OSD that may be tried. None where the map explains the failure: then nobody would do better. */
+    /** A disk of each other OSD that may be tried, sources first. None where the map explains the failure: then nobody would do better. */
     static List<Place> candidates(ClusterMap map, BlobPlan plan, int k) {
         Place target = plan.firstTarget();
         List<Place> there = plan.sources().stream().filter(source -> map.there(source.disk())).toList();
@@ -39,7 +40,9 @@ final class Detours {
             return List.of();
         }
         Set<String> seen = new HashSet<>(Set.of(target.address()));
-        return there.stream().filter(source -> seen.add(source.address())).limit(k).toList();
+        Stream<Place> bystanders = map.disks().stream().filter(disk -> map.there(disk.id()))
+                .map(disk -> new Place(target.index(), disk.id(), map.osd(disk.osd()).orElseThrow().address()));
+        return Stream.concat(there.stream(), bystanders).filter(source -> seen.add(source.address())).limit(k).toList();
     }
 
     /** Whose OSD is to be asked for shards that go there: as a rule the target's own. */

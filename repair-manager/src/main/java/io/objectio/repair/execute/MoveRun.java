@@ -202,6 +202,10 @@ final class MoveRun implements TaskRun {
                         .filter(outcome -> target.purpose() == Purpose.ADVANCE || !(outcome instanceof Outcome.Durable));
             }
         }
+        // Its own stand-ins may be why no disk is free for it: it gets a row, and the next blob its chance.
+        if (plan.blob().row().exceptions().stream().anyMatch(row -> row.elsewhere().isPresent())) {
+            return Optional.empty();
+        }
         return plan.stuck().stream().filter(one -> one.index() == index).<Outcome>map(one -> new Outcome.NotNow(one.why())).findFirst();
     }
 

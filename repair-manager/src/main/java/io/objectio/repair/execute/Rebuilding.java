@@ -103,7 +103,8 @@ final class Rebuilding {
     private Map<ShardId, Made> byDetour(List<BlobPlan> plans, CodingScheme scheme, boolean endangered)
             throws OutOfReachException, InterruptedException {
         ClusterMap map = meta.map(plans.getFirst().blob().row().pgEpoch());
-        List<BlobPlan> hopeful = plans.stream().filter(plan -> !Detours.candidates(map, plan, scheme.k()).isEmpty()).toList();
+        List<BlobPlan> hopeful = plans.stream().filter(plan -> plan.hopeful(scheme) && !Detours.candidates(map, plan, scheme.k()).isEmpty())
+                .toList();
         if (hopeful.isEmpty()) {
             return Map.of();
         }
@@ -252,7 +253,10 @@ final class Rebuilding {
             };
             if (one.outcome() instanceof Outcome.NotNow(var why) && what instanceof TargetResult.Failed(var _, var disk, var reason, var _)
                     && targetsFault(reason)) {
-                gate.failed(disk, why);
+                // Another OSD may be the only one that does not reach it.
+                if (maker.address().equals(place.address())) {
+                    gate.failed(disk, why);
+                }
                 detours.failed(place, maker);
             }
             made.put(key(plan, place.index()), one);

@@ -4,6 +4,9 @@ import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.protocol.osd.RebuildBlob.Place;
+import io.objectio.repair.plan.BlobPlan;
+import io.objectio.repair.plan.RepairPlanner;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -31,5 +34,14 @@ class DetoursTest {
         assertThat(detours.maker(TARGET)).isEqualTo(VIA);
         detours.failed(TARGET, VIA);
         assertThat(detours.maker(TARGET)).isEqualTo(TARGET);
+    }
+
+    @Test
+    void anOsdWithoutAShardOfTheBlobMayBeTheWayAround() {
+        FakeCluster cluster = new FakeCluster(1, 0);
+        cluster.put(1);
+        RepairPlanner planner = new RepairPlanner(cluster.map(), cluster.map().pgs().getFirst(), 1);
+        BlobPlan mending = planner.plan(cluster.row(FakeCluster.blob(1)), Set.of(0), false);
+        assertThat(Detours.candidates(cluster.map(), mending, 4)).extracting(Place::address).containsExactly("osd2", "osd3", "osd4");
     }
 }

@@ -266,7 +266,7 @@ final class FakeCluster implements Rpc {
                 page.isEmpty() ? Optional.empty() : Optional.of(page.getLast()), page.size() < behind.size(), 0);
     }
 
-    private RepairBlob row(BlobId blob) {
+    RepairBlob row(BlobId blob) {
         List<ShardException> exceptions = blobs.getOrDefault(blob, Map.of()).entrySet().stream()
                 .map(row -> new ShardException(row.getKey(), row.getValue().map(disk -> new Elsewhere(disk, LIFE)))).toList();
         return new RepairBlob(new BlobRow(PG, Epoch.of(1, 1), blob, blobBytes, 1, CrcList.of(1, 2, 3, 4, 5, 6), exceptions), 1);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.RepairTask;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -116,6 +117,27 @@ class HeldUpMoveTest {
         cluster.lose(3, 7);
         exceptions(2);
         assertThat(cluster.place(blob(900), 2)).hasValue(disk(7));
+    }
+
+    @Test
+    void theCursorPassesABlobWhoseOwnStandInHasTheOnlyFreeDisk() throws Exception {
+        cluster.blobs.get(blob(5)).put(0, Optional.of(disk(8)));
+        cluster.on(disk(8)).add(new ShardId(PG, blob(5), 0));
+        cluster.lose(3, 7);
+        cluster.states.putAll(Map.of(1, DiskState.FULL, 7, DiskState.FULL));
+        move();
+        assertThat(cluster.lacking()).containsExactly(new ShardId(PG, blob(5), 2));
+    }
+
+    @Test
+    @DisplayName("R25: a target is not left alone because the OSD at the other end of a cut link does not reach it")
+    void theSearchForADetourBansNoTarget() throws Exception {
+        cluster.lose(3, 7);
+        cluster.cut.addAll(List.of("osd4", "osd1"));
+        Tools tools = cluster.tools(() -> 0);
+        cluster.refusing.addAll(List.of(4, 5, 6));
+        assertThat(new MoveRun(new RepairTask.Move(1, 1, PG), tools).run().progress()).isFalse();
+        assertThat(tools.gate().banned(disk(7))).isEmpty();
     }
 
     private void neverWritten(int counter) {
