@@ -28,6 +28,7 @@ final class Convergence {
     private TaskRunner worker;
     private int faultsLeft;
     private int callsPerFault;
+    private boolean overtaking;
 
     Convergence(long seed) {
         this.cluster = new ModelCluster(seed);
@@ -58,6 +59,7 @@ final class Convergence {
                     .isEqualTo(writable >= CodingScheme.RS_4_2.ackShards());
         }
         cluster.disks.forEach(faults::cure);
+        cluster.cut = List.of();
         writer.restart();
         heal().whenAllIsWell();
         return rpc.shardsMade();
@@ -83,7 +85,19 @@ final class Convergence {
         } else if (dice < 44) {
             cluster.any(List.<Runnable>of(chores::scrub, chores::sweep, writer::restart, cluster.leader::restart,
                     () -> worker = new TaskRunner(rpc, cluster.time, cluster.time.nanos()))).run();
+        } else if (dice < 48 && !overtaking) {
+            overtake();
         }
+    }
+
+    /** The worker stands still in a call, and another one gets its leases. */
+    private void overtake() {
+        overtaking = true;
+        TaskRunner other = new TaskRunner(rpc, cluster.time, cluster.time.nanos());
+        for (int steps = cluster.random.nextInt(4); steps >= 0; steps--) {
+            other.step();
+        }
+        overtaking = false;
     }
 
     /** With one scrub and one sweep, which are days apart in a store. */

@@ -24,7 +24,7 @@ final class ModelFaults {
 
     ModelFaults(ModelCluster cluster) { this.cluster = cluster; }
 
-    /** The metadata learns of the last fault, and of disks that have got full or have room again. */
+    /** The metadata learns of the last fault, and of disks that have got full or have room again. A link without a way around it is mended. */
     void tell() {
         for (ModelDisk disk : cluster.disks) {
             if (disk.full() ? disk.state.writable() : disk.state == DiskState.FULL) {
@@ -33,6 +33,9 @@ final class ModelFaults {
         }
         untold.forEach(cluster::lead);
         untold.clear();
+        if (cluster.disks.stream().filter(cluster::works).allMatch(disk -> cluster.cut.contains(disk.osd.name()))) {
+            cluster.cut = List.of();
+        }
     }
 
     void one() {
@@ -43,7 +46,7 @@ final class ModelFaults {
             cure(cluster.any(ill));
             return;
         }
-        switch (cluster.random.nextInt(14)) {
+        switch (cluster.random.nextInt(15)) {
             case 0, 1 -> turn(disk, DiskState.AWAY);
             case 2 -> fillUp();
             case 3 -> turn(disk, DiskState.SUSPECT);
@@ -54,6 +57,7 @@ final class ModelFaults {
             case 9 -> loseShards(disk);
             case 10 -> rebalance();
             case 11, 12 -> rot(disk);
+            case 13 -> cluster.cut = List.of(disk.osd.name(), cluster.any(cluster.disks).osd.name());
             default -> cluster.addDisk(1 + cluster.random.nextInt(cluster.map().osds().size() + 1));
         }
     }

@@ -28,12 +28,15 @@ import java.util.function.BooleanSupplier;
 final class ModelRpc implements Rpc {
     private final ModelCluster cluster;
     private final Runnable meanwhile;
+    /** Few, in some runs: real groups are many pages long. */
+    private final int pageBlobs;
     private int shardsMade;
 
     /** meanwhile: before each call is served. */
     ModelRpc(ModelCluster cluster, Runnable meanwhile) {
         this.cluster = cluster;
         this.meanwhile = meanwhile;
+        this.pageBlobs = cluster.any(List.of(2, 1_000));
     }
 
     int shardsMade() { return shardsMade; }
@@ -48,11 +51,14 @@ final class ModelRpc implements Rpc {
             case MetaRequest.Submit submit -> new MetaResponse.Submitted(cluster.submit(submit.mutation()));
             case MetaRequest.LeaseRepair lease when lease.ended().stream().anyMatch(ended -> ended.cause().contains("Exception")) ->
                 throw new AssertionError("a task threw: " + lease.ended());
+            case MetaRequest.ListRepairBlobs(var pg, var after, var gone, var limit) ->
+                cluster.ask(new MetaRequest.ListRepairBlobs(pg, after, gone, Math.min(limit, pageBlobs)));
             case MetaRequest question -> cluster.ask(question);
             case OsdRequest.VerifyShards(var disk, var shards) ->
                 new OsdResponse.Verified(shards.stream().map(shard -> check(cluster.disk(disk), shard)).toList());
             case OsdRequest.RebuildShards(var _, var blobs) ->
-                new OsdResponse.Rebuilt(blobs.stream().map(this::rebuild).toList(), new OsdResponse.Foreground(0, 0, 0, 0));
+                new OsdResponse.Rebuilt(blobs.stream().map(blob -> rebuild(address, blob)).toList(),
+                        new OsdResponse.Foreground(0, 0, 0, 0));
             default -> throw new AssertionError("not expected: " + request);
         });
     }
@@ -67,16 +73,17 @@ final class ModelRpc implements Rpc {
         return disk.rotten.contains(shard) ? new ShardCheck.Corrupt(shard, shard.index() + 1, 0) : new ShardCheck.Missing(shard);
     }
 
-    private RebuildResult rebuild(RebuildBlob blob) {
+    private RebuildResult rebuild(String maker, RebuildBlob blob) {
         Set<Integer> read = new HashSet<>();
         Set<Integer> wanted = new HashSet<>();
-        blob.targets().stream().filter(this::takes).forEach(
+        blob.targets().stream().filter(target -> takes(maker, target)).forEach(
                 target -> (cluster.disk(target.disk()).shards.contains(shard(blob, target)) ? read : wanted).add(target.index()));
         BooleanSupplier enough = () -> read.size() >= blob.scheme().k() || read.containsAll(wanted);
         List<SourceFault> faults = new ArrayList<>();
         for (Place source : blob.sources()) {
             if (!enough.getAsBoolean() && !read.contains(source.index())) {
-                switch (check(cluster.disk(source.disk()), shard(blob, source))) {
+                ShardId shard = shard(blob, source);
+                switch (reaches(maker, source) ? check(cluster.disk(source.disk()), shard) : new ShardCheck.Unreadable(shard, "cut")) {
                     case ShardCheck.Intact _ -> read.add(source.index());
                     case ShardCheck.Corrupt _ -> faults.add(new SourceFault(source.index(), source.disk(), Kind.CORRUPT, ""));
                     case ShardCheck.Missing _ -> faults.add(new SourceFault(source.index(), source.disk(), Kind.ABSENT, ""));
@@ -85,12 +92,13 @@ final class ModelRpc implements Rpc {
             }
         }
         return new RebuildResult(blob.pg(), blob.blob(),
-                blob.targets().stream().map(target -> make(target, shard(blob, target), enough.getAsBoolean())).toList(), faults, 0, 0);
+                blob.targets().stream().map(target -> make(maker, target, shard(blob, target), enough.getAsBoolean())).toList(), faults, 0,
+                0);
     }
 
-    private TargetResult make(Place target, ShardId shard, boolean enoughSources) {
+    private TargetResult make(String maker, Place target, ShardId shard, boolean enoughSources) {
         ModelDisk disk = cluster.disk(target.disk());
-        if (!takes(target)) {
+        if (!takes(maker, target)) {
             return new TargetResult.Failed(target.index(), disk.id, OsdResponse.Reason.DISK_FAILED, "it takes nothing");
         }
         if (disk.shards.contains(shard)) {
@@ -108,9 +116,13 @@ final class ModelRpc implements Rpc {
         return new TargetResult.Placed(target.index(), disk.id);
     }
 
-    private boolean takes(Place target) {
+    private boolean takes(String maker, Place target) {
         ModelDisk disk = cluster.disk(target.disk());
-        return cluster.answers(disk) && disk.state.writable();
+        return cluster.answers(disk) && disk.state.writable() && reaches(maker, target);
+    }
+
+    private boolean reaches(String maker, Place place) {
+        return maker.equals(place.address()) || !cluster.cut.containsAll(List.of(maker, place.address()));
     }
 
     private static ShardId shard(RebuildBlob blob, Place place) { return new ShardId(blob.pg(), blob.blob(), place.index()); }

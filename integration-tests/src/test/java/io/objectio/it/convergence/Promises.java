@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.placement.TargetPlanner;
 import io.objectio.meta.state.Counts;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What has to be true of a cluster. Each check throws an AssertionError. */
@@ -36,7 +39,7 @@ final class Promises {
     void atRest() {
         always();
         each("it lacks a shard that a free disk could take", blob -> there(blob) == blob.group().slots().size() || !readable(blob)
-                || free(blob).allMatch(disk -> keptByAMove(blob, disk)));
+                || behindACut(blob) || free(blob).allMatch(disk -> keptByAMove(blob, disk)));
         each("rot stays on a disk that takes shards", blob -> !readable(blob)
                 || blob.copies().stream().noneMatch(copy -> rotten(copy) && map.writable(copy.disk()) && only(blob, copy)));
         countsAreTrue();
@@ -52,6 +55,9 @@ final class Promises {
         countsAreTrue();
         each("it has a copy too many", blob -> swapped(blob) || cluster.disks.stream().flatMap(disk -> disk.all().stream())
                 .filter(shard -> shard.blob().equals(blob.row().blob())).count() == blob.copies().size());
+        Set<BlobId> kept = blobs.stream().map(blob -> blob.row().blob()).collect(Collectors.toSet());
+        assertThat(cluster.disks.stream().flatMap(disk -> disk.all().stream()).filter(shard -> !kept.contains(shard.blob())))
+                .as("left: of deleted objects").isEmpty();
         each("a host has more of its shards than it may", blob -> TargetPlanner.bound(map, blob.group().scheme())
                 .excess(blob.copies().stream().map(copy -> row(copy.disk())).toList()) == 0);
     }
@@ -83,6 +89,11 @@ final class Promises {
                 && blob.row().exceptions().stream().allMatch(row -> row.index() == copy.shard().index()) && !anyUnreadable();
     }
 
+    /** A way around a cut link is sought with the blobs at the cursor: where those cannot be made, none is found for the others. */
+    private boolean behindACut(NamedShards blob) {
+        return !cluster.cut.isEmpty() && blobs.stream().anyMatch(other -> other.group().equals(blob.group()) && !readable(other));
+    }
+
     private boolean anyUnreadable() { return !blobs.stream().allMatch(this::readable); }
 
     /** To a disk with plenty of room: good shards move slot by slot. */
@@ -97,8 +108,10 @@ final class Promises {
         return map.disks().stream().filter(disk -> map.writable(disk.id()) && !blob.uses(disk.id()));
     }
 
+    /** No detour is sought for what only a FAILED disk has. */
     private boolean readable(NamedShards blob) {
-        return blob.shards(copy -> map.readable(copy.disk()) && held(copy)) >= blob.group().scheme().k();
+        return blob.shards(copy -> (cluster.cut.isEmpty() ? map.readable(copy.disk()) : map.there(copy.disk())) && held(copy)) >= blob
+                .group().scheme().k();
     }
 
     private int there(NamedShards blob) { return blob.shards(copy -> map.there(copy.disk()) && held(copy)); }
