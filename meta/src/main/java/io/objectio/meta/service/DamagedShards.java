@@ -23,10 +23,11 @@ final class DamagedShards {
     /** What is more is found again when these are mended or gone. */
     private static final int MAX_REMEMBERED = 10_000;
     private static final long LOOK_AGAIN_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long TRY_AGAIN_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /** What a try depends on. */
-    private record Try(List<DamagedShard> shards, int gone) {
-        Try(DamagedBlob blob) { this(blob.shards(), blob.gone()); }
+    /** What a try depends on. For a blob with enough good shards also the time: its try has failed for another reason, or was not reported. */
+    private record Try(List<DamagedShard> shards, int gone, long period) {
+        Try(DamagedBlob blob, long now) { this(blob.shards(), blob.gone(), blob.spares() < 0 ? 0 : now / TRY_AGAIN_NANOS); }
     }
 
     private Set<Try> tried = Set.of();
@@ -43,8 +44,8 @@ final class DamagedShards {
         lookedAt = OptionalLong.of(now);
         List<DamagedBlob> listed = reader.damagedBlobs(map).stream().filter(DamagedBlob::worthReading).toList();
         Set<Try> before = tried;
-        tried = listed.stream().map(Try::new).collect(Collectors.toSet());
-        return listed.stream().filter(blob -> !before.contains(new Try(blob))).flatMap(DamagedBlob::allShards).toList();
+        tried = listed.stream().map(blob -> new Try(blob, now)).collect(Collectors.toSet());
+        return listed.stream().filter(blob -> !before.contains(new Try(blob, now))).flatMap(DamagedBlob::allShards).toList();
     }
 
     /** What was to be tried is forgotten. */

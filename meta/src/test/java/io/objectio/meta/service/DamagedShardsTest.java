@@ -1,0 +1,32 @@
+package io.objectio.meta.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.id.BlobId;
+import io.objectio.common.id.ShardId;
+import io.objectio.meta.command.Command;
+import io.objectio.meta.state.StateDriver;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DamagedShardsTest {
+    @ParameterizedTest
+    @CsvSource({"2, 6", "3, 0"})
+    @DisplayName("D20: a listed blob is read again after a while, unless it has too few good shards")
+    void aTryThatCameToNothingIsRepeated(int damagedShards, int readAgain) {
+        StateDriver driver = new StateDriver();
+        BlobId blob = driver.nextBlob();
+        driver.put(driver.createBucket("photos"), "cat", "etag", driver.body(StateDriver.blob(blob, 100)));
+        driver.lead(new Command.KeepDamaged(IntStream.range(0, damagedShards).mapToObj(index -> new Command.DamagedShard(
+                new ShardId(StateDriver.PG, blob, index), Optional.of(StateDriver.disk(index + 1)), "rot")).toList(), List.of()));
+        DamagedShards damaged = new DamagedShards();
+        assertThat(IntStream.of(0, 1, 11).map(minutes -> driver
+                .reading(reader -> damaged.toTryAgain(reader, reader.map(), Duration.ofMinutes(minutes).toNanos())).size()))
+                .containsExactly(6, 0, readAgain);
+    }
+}
