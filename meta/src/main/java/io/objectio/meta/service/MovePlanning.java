@@ -204,7 +204,10 @@ final class MovePlanning {
                     ? new Command.RetargetMove(group.id(), index, slot.current(), target.get(), group.epoch())
                     : new Command.BeginMove(group.id(), index, slot.current(), target.get(), group.epoch()));
         }
-        return source.filter(disk -> !full || disk.state() != DiskState.DRAINING)
+        // A SUSPECT disk may not be compared yet, and lack what the target would be told to delete.
+        boolean deletes = slot.settled().isPresent()
+                && map.disk(slot.current()).filter(disk -> disk.state() != DiskState.FAILED).isPresent();
+        return source.filter(disk -> !(full && disk.state() == DiskState.DRAINING) && !(deletes && disk.state() == DiskState.SUSPECT))
                 .map(disk -> new Command.CancelMove(group.id(), index, slot.current(), disk.id(), group.epoch()));
     }
 

@@ -10,6 +10,7 @@ import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
+import io.objectio.common.id.BlobId;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
@@ -17,6 +18,7 @@ import io.objectio.common.id.Epoch;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.id.SessionId;
 import io.objectio.common.placement.SlotMove;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.GroupLoss;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -342,5 +345,12 @@ class MovePlanningTest {
         assertThat(plan(0)).singleElement().isInstanceOfSatisfying(Command.BeginMove.class,
                 begin -> wanted = Set.of(new SlotMove(PG, begin.slot(), begin.to(), begin.from())));
         assertThat(plan(1)).isEmpty();
+    }
+
+    @Test
+    void copiesAreNotGivenUpForADiskThatMayNotBeComparedYet() {
+        states.putAll(Map.of(3, DiskState.SUSPECT, 7, DiskState.FULL, 8, DiskState.FAILED));
+        slots.set(2, new Slot(disk(7), Optional.of(disk(3)), Optional.of(new BlobId(SessionId.of(1, 1), 1))));
+        assertThat(plan(0)).isEmpty();
     }
 }
