@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.cluster.PgRow;
-import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
-import io.objectio.common.id.DiskId;
 import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
-import io.objectio.gateway.cluster.DiskHealth;
+import io.objectio.gateway.cluster.CalmHealth;
 import io.objectio.gateway.write.PgChooser;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.LogCommand;
@@ -29,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Puts objects where a gateway would, which now and then finds a disk slow. They are large, so that a move takes several steps. */
-final class ModelWriter implements DiskHealth {
+final class ModelWriter {
     private static final long BYTES = 4 * ModelDisk.SHARD_BYTES;
     /** So few that some objects are overwritten. */
     private static final int KEYS = 100;
@@ -38,7 +36,6 @@ final class ModelWriter implements DiskHealth {
     private final PgChooser chooser;
     private final BucketId bucket;
     private SessionId session = SessionId.NONE;
-    private DiskId slow = Slot.NOWHERE;
     private long commands;
 
     ModelWriter(ModelCluster cluster) {
@@ -58,8 +55,11 @@ final class ModelWriter implements DiskHealth {
 
     /** False if no group takes it. */
     boolean put() {
-        slow = cluster.random.nextInt(4) == 0 ? cluster.any(cluster.disks).id : Slot.NOWHERE;
-        Optional<PgChooser.Choice> choice = chooser.choose(cluster.map(), this, BYTES, _ -> true);
+        CalmHealth health = new CalmHealth();
+        if (cluster.random.nextInt(4) == 0) {
+            health.slowToWrite.add(cluster.any(cluster.disks).id);
+        }
+        Optional<PgChooser.Choice> choice = chooser.choose(cluster.map(), health, BYTES, _ -> true);
         choice.ifPresent(this::write);
         return choice.isPresent();
     }
@@ -87,25 +87,4 @@ final class ModelWriter implements DiskHealth {
         commands++;
         return cluster.apply(new LogCommand(session, commands, commands - 1, cluster.time.now(), new Command.Outside(mutation)));
     }
-
-    @Override
-    public boolean slowToWrite(DiskId disk) { return disk.equals(slow); }
-
-    @Override
-    public boolean slow(DiskId disk) { return false; }
-
-    @Override
-    public boolean suspect(DiskId disk) { return false; }
-
-    @Override
-    public void suspect(DiskId disk, String cause) {}
-
-    @Override
-    public void straggled(DiskId disk) {}
-
-    @Override
-    public long graceNanos(DiskId disk) { return 0; }
-
-    @Override
-    public long hedgeNanos(DiskId disk) { return 0; }
 }
