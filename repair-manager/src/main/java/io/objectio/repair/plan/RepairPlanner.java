@@ -305,7 +305,10 @@ public final class RepairPlanner {
                 targets.stream().map(target -> target.place().disk())).distinct().flatMap(disk -> map.disk(disk).stream()).toList();
         SpreadBound bound = TargetPlanner.bound(map, group.scheme());
         BlobId id = blob.row().blob();
-        return map.disks().stream().filter(row -> map.writable(row.id()) && !taken.contains(row.id()))
+        // The disk that its slot leaves is kept for this very shard.
+        Optional<DiskId> left = group.slots().get(index).previous().filter(disk -> !good && !holdsOther(blob, index, disk));
+        return map.disks().stream()
+                .filter(row -> map.writable(row.id()) && (!taken.contains(row.id()) || left.equals(Optional.of(row.id()))))
                 .min(Comparator.<DiskRow, Boolean>comparing(row -> !bound.allows(others, row))
                         .thenComparingInt(row -> onHost.getOrDefault(host(row), 0))
                         .thenComparingLong(row -> lot(row.id(), id.counter())))

@@ -140,6 +140,15 @@ class HeldUpMoveTest {
         assertThat(tools.gate().banned(disk(7))).isEmpty();
     }
 
+    @Test
+    void theDiskThatASlotLeavesStandsInWhileItsTargetIsAway() throws Exception {
+        cluster.lose(1, 7);
+        cluster.states.putAll(Map.of(1, DiskState.SUSPECT, 7, DiskState.AWAY, 8, DiskState.AWAY));
+        neverWritten(5);
+        exceptions(1);
+        assertThat(cluster.lacking()).isEmpty();
+    }
+
     private void neverWritten(int counter) {
         cluster.on(disk(1)).remove(new ShardId(PG, blob(counter), 0));
         cluster.blobs.get(blob(counter)).put(0, Optional.empty());
