@@ -1,7 +1,6 @@
 package io.objectio.osd;
 
 import io.objectio.common.id.DiskId;
-import io.objectio.osd.disk.DiskCondition;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.report.DiskReports;
 import io.objectio.osd.store.DiskIdentity;
@@ -86,7 +85,7 @@ final class DiskSlot {
     synchronized Optional<DiskStore> beginReviving(long now) {
         boolean failed = store.isPresent() && store.get().stats().state() == DiskState.FAILED
                 && !store.get().stats().stateCause().startsWith(DiskReports.BY_ORDER);
-        boolean comparing = held && failed && store.get().stats().stateCause().endsWith(DiskCondition.COMPARING);
+        boolean comparing = failed && store.get().stats().comparing();
         if (opening || !failed || comparing) {
             reviveAtNanos = failed && !comparing ? reviveAtNanos : Optional.empty();
             return Optional.empty();

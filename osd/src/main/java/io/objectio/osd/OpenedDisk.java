@@ -1,6 +1,5 @@
 package io.objectio.osd;
 
-import io.objectio.osd.disk.DiskCondition;
 import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.store.DiskStore;
@@ -26,7 +25,7 @@ final class OpenedDisk implements DiskHealth.Listener {
     public void changed(DiskState before, DiskState after, String cause) {
         store.ifPresent(disk -> {
             watcher.changed(disk.identity(), after, cause);
-            if (before == DiskState.AWAY && cause.endsWith(DiskCondition.COMPARING)) {
+            if (before == DiskState.AWAY && disk.stats().comparing()) {
                 watcher.toCompare(disk);
             }
         });

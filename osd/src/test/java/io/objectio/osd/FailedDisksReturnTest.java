@@ -167,4 +167,38 @@ class FailedDisksReturnTest extends OsdNodeFixture {
             assertThat(state(node, 0)).isEqualTo(DiskState.FAILED);
         }
     }
+
+    @Test
+    @DisplayName("S5: a full disk that is FAILED only in the metadata is compared like any other")
+    void aFullDiskReturns() throws Exception {
+        try (OsdNode node = start(disk("a"), disk("b"))) {
+            files.switchOn(disk("a"), DiskFault.ENOSPC);
+            write(node, first, Shards.id(1));
+            passUntil(() -> state(node, 0) == DiskState.FULL);
+
+            failInTheMap();
+
+            passUntil(() -> !meta.told(Mutation.DiskCompared.class).isEmpty());
+        }
+    }
+
+    @Test
+    void aLongComparisonIsNotTakenForAFailure() throws Exception {
+        try (OsdNode node = start(disk("a"), disk("b"))) {
+            meta.compares = false;
+            failInTheMap();
+            passUntil(() -> state(node, 0) == DiskState.FAILED);
+            var opening = meta.lastReport(first).orElseThrow().mount();
+
+            long end = time.nanos() + Duration.ofMinutes(1).toNanos();
+            passUntil(() -> time.nanos() > end);
+
+            assertThat(meta.lastReport(first).orElseThrow().mount()).isEqualTo(opening);
+        }
+    }
+
+    private void failInTheMap() {
+        meta.publish(FakeMeta.map(2, List.of(new DiskRow(first, OSD, disk("a").toString(), Incarnation.of(1, 1),
+                io.objectio.common.cluster.DiskState.FAILED, 5, FailureDomain.ofHost("h")))));
+    }
 }

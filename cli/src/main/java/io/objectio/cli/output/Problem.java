@@ -131,7 +131,7 @@ record Problem(boolean urgent, String what, String next) {
                 + (disk.errorText().isEmpty() ? "" : " (" + disk.errorText() + ")");
         if (disk.errorText().equals(DiskReport.COMPARING)) {
             return Optional.of(new Problem(false, which + ": the shards that it lacks are being counted.",
-                    "wait; it becomes HEALTHY by itself: objectio-cli osd disk-status"));
+                    "wait; that ends by itself: objectio-cli osd disk-status"));
         }
         if (disk.errorText().equals(DiskReport.READ_ONLY)) {
             return Optional.of(new Problem(false, which + ": its OSD may not write there.",

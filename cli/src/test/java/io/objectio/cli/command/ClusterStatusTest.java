@@ -131,7 +131,7 @@ class ClusterStatusTest {
                         disk.capacityBytes(), disk.objects(), 0, disk.errorText().replace("I/O error", "comparing"), disk.pace()))
                 .toList(), true, List.of(1500L, 0L, 0L), 0));
 
-        assertThat(console.out).contains("/d8 of osd4 is FAILED (comparing)", "becomes HEALTHY by itself").doesNotContain("replace it");
+        assertThat(console.out).contains("/d8 of osd4 is FAILED (comparing)", "that ends by itself").doesNotContain("replace it");
     }
 
     @Test

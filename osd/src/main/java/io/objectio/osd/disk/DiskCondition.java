@@ -1,9 +1,9 @@
 package io.objectio.osd.disk;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All that a disk's state is judged by. The transition table; what a condition is shown as is the first that holds of FAILED, AWAY, FULL,
@@ -27,74 +27,104 @@ import java.util.Optional;
  * COMPARED          not held                                          its inventory was compared with what meta has
  * </pre>
  *
- * <p>Nothing leads out of failed: such a disk is opened anew, after a probe and a comparison of its inventory.
- *
- * @param held       shown until its inventory was compared: FAILED or SUSPECT; empty if it is not waited for
- * @param readErrors when read errors of the last hour came, in ticker nanoseconds
- * @param cause      of the last change, for people
+ * <p>Nothing leads out of failed: such a disk is opened anew, after a probe and a comparison of its inventory. Each trouble keeps its own cause, so that the
+ * right one is told when another ends. Immutable.
  */
-public record DiskCondition(boolean failed, boolean away, boolean full, boolean slow, Optional<DiskState> held, List<Long> readErrors,
-        String cause) {
+public final class DiskCondition {
     static final Duration READ_ERROR_MEMORY = Duration.ofHours(1);
 
     /** What the cause of a disk begins with whose call is past its deadline. */
     public static final String HANGS = "an I/O hangs";
-    /** What the cause of a disk ends with that waits for nothing but this. */
+    /** For the end of a cause. */
     public static final String COMPARING = "its inventory is being compared";
 
-    public static final DiskCondition GOOD = new DiskCondition(false, false, false, false, Optional.empty(), List.of(), "");
+    public static final DiskCondition GOOD = new DiskCondition(new EnumMap<>(Trouble.class), List.of());
 
-    public DiskCondition { readErrors = List.copyOf(readErrors); }
+    /** The first that a disk has is shown. */
+    private enum Trouble {
+        FAILED, AWAY, HELD_AS_FAILED, FULL, HELD_AS_SUSPECT, READ_ERRORS, SLOW;
 
-    public DiskState state() {
-        if (failed || (held.isPresent() && held.get() == DiskState.FAILED && !away)) {
-            return DiskState.FAILED;
+        DiskState shown() {
+            return switch (this) {
+                case FAILED, HELD_AS_FAILED -> DiskState.FAILED;
+                case AWAY -> DiskState.AWAY;
+                case FULL -> DiskState.FULL;
+                case HELD_AS_SUSPECT, READ_ERRORS, SLOW -> DiskState.SUSPECT;
+            };
         }
-        if (away) {
-            return DiskState.AWAY;
-        }
-        if (full) {
-            return DiskState.FULL;
-        }
-        return readErrors.isEmpty() && held.isEmpty() && !slow ? DiskState.HEALTHY : DiskState.SUSPECT;
     }
 
-    /** The condition after an event. The cause is of what the state is shown for; mostReadErrors: so many within an hour are a failed disk. */
+    private final EnumMap<Trouble, String> causes;
+    private final List<Long> readErrors;
+    private final DiskState state;
+    private final String cause;
+
+    private DiskCondition(EnumMap<Trouble, String> causes, List<Long> readErrors) {
+        this.causes = causes;
+        this.readErrors = readErrors;
+        this.state = causes.keySet().stream().findFirst().map(Trouble::shown).orElse(DiskState.HEALTHY);
+        this.cause = causes.values().stream().findFirst().orElse("");
+    }
+
+    public DiskState state() { return state; }
+
+    /** Of the state, for people; empty if that is HEALTHY. */
+    public String cause() { return cause; }
+
+    /** Not only shown so. */
+    public boolean failed() { return causes.containsKey(Trouble.FAILED); }
+
+    /** It owes a comparison of its inventory. */
+    public boolean isHeld() {
+        return causes.containsKey(Trouble.HELD_AS_FAILED) || causes.containsKey(Trouble.HELD_AS_SUSPECT);
+    }
+
+    /** It is held, and nothing keeps it from being compared. */
+    public boolean comparing() {
+        return isHeld() && !failed() && state != DiskState.AWAY;
+    }
+
+    /** When those of the last hour came, in ticker nanoseconds. */
+    List<Long> readErrors() { return readErrors; }
+
+    /** The condition after an event; mostReadErrors: so many within an hour are a failed disk. */
     public DiskCondition after(DiskEvent event, String what, long nanos, int mostReadErrors) {
-        DiskCondition next = switch (event) {
-            case READ_ERROR -> readError(nanos, mostReadErrors);
-            case WRITE_ERROR, SUPERBLOCK_ERROR, INDEX_DAMAGED, HUNG, FAILED_BY_ORDER ->
-                new DiskCondition(true, away, full, slow, held, readErrors, cause);
-            case VANISHED -> new DiskCondition(failed, true, full, slow, held, readErrors, cause);
-            case RETURNED -> new DiskCondition(failed, false, full, slow, away ? held.or(() -> Optional.of(DiskState.SUSPECT)) : held,
-                    readErrors, cause);
-            case SPACE_LOW -> new DiskCondition(failed, away, true, slow, held, readErrors, cause);
-            case SPACE_BACK -> new DiskCondition(failed, away, false, slow, held, readErrors, cause);
-            case TIME_PASSED -> new DiskCondition(failed, away, full, slow, held, recent(nanos), cause);
-            case SLOW -> new DiskCondition(failed, away, full, true, held, readErrors, cause);
-            case QUICK -> new DiskCondition(failed, away, full, false, held, readErrors, cause);
-            case COMPARED -> new DiskCondition(failed, away, full, slow, Optional.empty(), readErrors, cause);
+        return switch (event) {
+            case READ_ERROR -> at(nanos).readError(what, nanos, mostReadErrors);
+            case WRITE_ERROR, SUPERBLOCK_ERROR, INDEX_DAMAGED, HUNG, FAILED_BY_ORDER -> with(Trouble.FAILED, what);
+            case VANISHED -> with(Trouble.AWAY, what);
+            case RETURNED -> causes.containsKey(Trouble.AWAY) ? without(Trouble.AWAY).with(Trouble.HELD_AS_SUSPECT, what) : this;
+            case SPACE_LOW -> with(Trouble.FULL, what);
+            case SPACE_BACK -> without(Trouble.FULL);
+            case TIME_PASSED -> at(nanos);
+            case SLOW -> with(Trouble.SLOW, what);
+            case QUICK -> without(Trouble.SLOW);
+            case COMPARED -> without(Trouble.HELD_AS_FAILED).without(Trouble.HELD_AS_SUSPECT);
         };
-        return because(next, what);
     }
 
     /** Shown as that until it is COMPARED; FAILED takes no shards, SUSPECT does. */
     public DiskCondition held(DiskState shown, String what) {
-        return because(new DiskCondition(failed, away, full, slow, Optional.of(shown), readErrors, cause), what);
+        return with(shown == DiskState.FAILED ? Trouble.HELD_AS_FAILED : Trouble.HELD_AS_SUSPECT, what);
     }
 
-    private DiskCondition because(DiskCondition next, String what) {
-        // a disk that waits for its comparison and fails meanwhile is shown the same, and waits for something else
-        return next.state() == state() && next.failed == failed
-                ? next
-                : new DiskCondition(next.failed, next.away, next.full, next.slow, next.held, next.readErrors, what);
+    private DiskCondition readError(String what, long nanos, int most) {
+        List<Long> errors = Stream.concat(readErrors.stream(), Stream.of(nanos)).toList();
+        return new DiskCondition(causes, errors).with(errors.size() >= most ? Trouble.FAILED : Trouble.READ_ERRORS, what);
     }
 
-    private DiskCondition readError(long nanos, int most) {
-        List<Long> errors = new ArrayList<>(recent(nanos));
-        errors.add(nanos);
-        return new DiskCondition(failed || errors.size() >= most, away, full, slow, held, errors, cause);
+    private DiskCondition at(long nanos) {
+        List<Long> recent = readErrors.stream().filter(at -> nanos - at < READ_ERROR_MEMORY.toNanos()).toList();
+        return new DiskCondition(recent.isEmpty() ? without(Trouble.READ_ERRORS).causes : causes, recent);
     }
 
-    private List<Long> recent(long nanos) { return readErrors.stream().filter(at -> nanos - at < READ_ERROR_MEMORY.toNanos()).toList(); }
+    private DiskCondition with(Trouble trouble, String what) {
+        EnumMap<Trouble, String> next = new EnumMap<>(causes);
+        return next.putIfAbsent(trouble, what) == null ? new DiskCondition(next, readErrors) : this;
+    }
+
+    private DiskCondition without(Trouble trouble) {
+        EnumMap<Trouble, String> next = new EnumMap<>(causes);
+        return next.remove(trouble) == null ? this : new DiskCondition(next, readErrors);
+    }
 }

@@ -46,7 +46,8 @@ public final class DiskReports {
         DiskStats stats = store.stats();
         DiskState state = of(stats.state());
         return new DiskReport(identity.disk(), identity.path().toString(), identity.incarnation(), state, stats.totalBytes(),
-                stats.usedBytes(), stats.freeBytes(), stats.shardCount(), stats.errorCount(), text(state, stats.stateCause()),
+                stats.usedBytes(), stats.freeBytes(), stats.shardCount(), stats.errorCount(),
+                stats.comparing() ? DiskReport.COMPARING : text(state, stats.stateCause()),
                 Optional.of(identity.mount()), store.pace());
     }
 
@@ -64,9 +65,6 @@ public final class DiskReports {
     private static String absence(String cause) { return cause.endsWith(DiskRefused.MAKE_WRITABLE) ? DiskReport.READ_ONLY : "not there"; }
 
     private static String illness(String cause) {
-        if (cause.endsWith(DiskCondition.COMPARING)) {
-            return DiskReport.COMPARING;
-        }
         return cause.startsWith(SLOW) ? "slow" : cause.startsWith(DiskCondition.HANGS) ? "I/O timeout" : "I/O error";
     }
 

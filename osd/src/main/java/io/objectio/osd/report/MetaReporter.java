@@ -202,7 +202,7 @@ public final class MetaReporter implements AutoCloseable {
                     .filter(row -> row.incarnation().equals(disk.incarnation())
                             && row.state() == io.objectio.common.cluster.DiskState.FAILED)
                     .isPresent();
-            if (failedThere && DiskReports.of(store.stats().state()).writable()) {
+            if (failedThere && store.stats().state().takesDeletes()) {
                 String cause = "the metadata has it FAILED; " + DiskCondition.COMPARING;
                 log.error("disk state path={} disk={} before={} after=FAILED cause=\"{}\"", store.identity().path(),
                         store.identity().disk(),
@@ -224,9 +224,7 @@ public final class MetaReporter implements AutoCloseable {
                 });
     }
 
-    private boolean isBeingCompared(DiskId disk) {
-        return disks.find(disk).filter(store -> store.stats().stateCause().endsWith(DiskCondition.COMPARING)).isPresent();
-    }
+    private boolean isBeingCompared(DiskId disk) { return disks.find(disk).filter(store -> store.stats().comparing()).isPresent(); }
 
     private static boolean isSource(DiskReport report) {
         return report.state().readable() && report.state() != io.objectio.common.cluster.DiskState.FAILED;

@@ -2,6 +2,7 @@ package io.objectio.osd.store;
 
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.id.ShardId;
+import io.objectio.osd.disk.DiskCondition;
 import io.objectio.osd.disk.DiskEvent;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskState;
@@ -179,7 +180,8 @@ final class LogDiskStore implements DiskStore {
     public DiskStats stats() {
         IndexTotals totals = parts.log().table().totals();
         var space = parts.space().space();
-        return new DiskStats(gate.state(), gate.cause(), space.totalBytes(), space.freeBytes(), parts.space().reserveBytes(),
+        DiskCondition now = parts.health().condition();
+        return new DiskStats(now.state(), now.cause(), now.comparing(), space.totalBytes(), space.freeBytes(), parts.space().reserveBytes(),
                 parts.space().promised(),
                 totals.shardBytes(), totals.shardCount(), parts.log().totalBytes(), parts.errors().count(),
                 parts.errors().last(), writes.open().count(), reads.served(), writes.served());
@@ -248,7 +250,7 @@ final class LogDiskStore implements DiskStore {
         try {
             if (gate.state() != DiskState.FAILED && gate.state() != DiskState.AWAY) {
                 parts.log().checkpoint();
-                if (!inDoubt && parts.health().condition().held().isEmpty()) {
+                if (!inDoubt && !parts.health().condition().isHeld()) {
                     CloseNote.write(parts);
                 }
             }

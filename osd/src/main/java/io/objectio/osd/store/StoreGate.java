@@ -18,7 +18,7 @@ final class StoreGate {
 
     DiskState state() { return health.state(); }
 
-    String cause() { return health.condition().cause(); }
+    private String cause() { return health.condition().cause(); }
 
     boolean closed() { return closed.get(); }
 

@@ -3,7 +3,11 @@ package io.objectio.osd.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The transition table, event by event. */
 class DiskConditionTest {
@@ -74,5 +78,19 @@ class DiskConditionTest {
         assertThat(after(DiskEvent.SLOW, DiskEvent.QUICK).state()).isEqualTo(DiskState.HEALTHY);
         assertThat(after(DiskEvent.SLOW, DiskEvent.READ_ERROR, DiskEvent.QUICK).state()).isEqualTo(DiskState.SUSPECT);
         assertThat(after(DiskEvent.SLOW, DiskEvent.WRITE_ERROR, DiskEvent.QUICK).state()).isEqualTo(DiskState.FAILED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VANISHED RETURNED SLOW COMPARED, SLOW", "VANISHED RETURNED READ_ERROR COMPARED, READ_ERROR",
+            "SLOW READ_ERROR QUICK, READ_ERROR", "SLOW SPACE_LOW SPACE_BACK, SLOW", "SPACE_LOW VANISHED RETURNED COMPARED, SPACE_LOW"})
+    @DisplayName("S5: when one trouble ends, the cause is that of the one which is left")
+    void tellsNoCauseThatIsOver(String events, String cause) {
+        assertThat(after(Stream.of(events.split(" ")).map(DiskEvent::valueOf).toArray(DiskEvent[]::new)).cause()).isEqualTo(cause);
+    }
+
+    @Test
+    void saysThatItIsComparedAlsoWhileItIsFull() {
+        assertThat(after(DiskEvent.VANISHED, DiskEvent.RETURNED, DiskEvent.SPACE_LOW).comparing()).isTrue();
+        assertThat(after(DiskEvent.VANISHED, DiskEvent.RETURNED, DiskEvent.HUNG).comparing()).isFalse();
     }
 }

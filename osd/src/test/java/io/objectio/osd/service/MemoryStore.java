@@ -10,6 +10,7 @@ import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.ShardId;
+import io.objectio.osd.disk.DiskCondition;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.segment.LogDamage;
 import io.objectio.osd.store.CompactionResult;
@@ -319,7 +320,8 @@ public final class MemoryStore implements DiskStore {
 
     @Override
     public DiskStats stats() {
-        return new DiskStats(state, stateCause, 1000, 600, 50, 0, 400, shards.size(), 0, 0, Optional.empty(), writing.size(), 0, 0);
+        return new DiskStats(state, stateCause, stateCause.endsWith(DiskCondition.COMPARING), 1000, 600, 50, 0, 400, shards.size(), 0, 0,
+                Optional.empty(), writing.size(), 0, 0);
     }
 
     @Override

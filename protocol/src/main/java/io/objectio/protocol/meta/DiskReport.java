@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record DiskReport(DiskId disk, String path, Incarnation incarnation, DiskState state, long capacityBytes, long usedBytes,
         long freeBytes, long shards, long errors, String errorText, Optional<DiskMount> mount, DiskPace pace) {
-    /** The errorText of a disk that is SUSPECT or FAILED only until its inventory was compared. */
+    /** The errorText of a disk whose inventory is being compared: it may lack shards that meta has there. */
     public static final String COMPARING = "comparing";
     /** The errorText of a disk that is not open because its OSD may not write there. */
     public static final String READ_ONLY = "read-only";
