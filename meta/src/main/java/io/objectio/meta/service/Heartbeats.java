@@ -1,5 +1,7 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.DiskId;
@@ -15,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Who was heard of when; in the leader's memory only. A new leader judges nobody before a whole timeout has passed since it began to lead.
@@ -73,6 +76,13 @@ final class Heartbeats {
         Map<DiskId, DiskReport> reports = new HashMap<>();
         heard.values().forEach(one -> one.disks().forEach(report -> reports.put(report.disk(), report)));
         return reports;
+    }
+
+    /** Has the disk told what it lacks? Its row says so only if it is HEALTHY, and a report of another state may be from before it came back. */
+    synchronized boolean compared(DiskRow row) {
+        return row.state() == DiskState.HEALTHY || Stream.ofNullable(heard.get(row.osd())).flatMap(one -> one.disks().stream())
+                .filter(report -> report.disk().equals(row.id()) && !report.errorText().equals(DiskReport.COMPARING)).map(DiskReport::state)
+                .anyMatch(state -> row.state() == DiskState.DRAINING ? state.writable() || state == DiskState.FULL : state == row.state());
     }
 
     /** Those of OSDs that are not silent. */

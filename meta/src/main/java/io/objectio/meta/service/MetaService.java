@@ -101,7 +101,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.heartbeats = new Heartbeats(config.heartbeatTimeout());
         this.leases = new Leases(config.lease());
         this.leaderWork = new LeaderWork(metaLog, cache, heartbeats, leases, new CapacityPlanning(heartbeats, around.ticker()),
-                new MovePlanning(config.repairAfter(), config.heartbeatTimeout(), LONG_REPAIR_AFTER),
+                new MovePlanning(config.repairAfter(), config.heartbeatTimeout(), LONG_REPAIR_AFTER, heartbeats::compared),
                 new RemovalWork(config.removal()), firstStart, ticker);
         this.rest = new RoundRest(config);
         this.mapWaiters = new ChangeWaiters<>(scheduler, config.maxWaiting());

@@ -23,7 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which slots begin to move, go on to another disk, end or turn back. One command for a group at a time, as each raises its epoch.
@@ -32,6 +34,7 @@ import java.util.stream.Collectors;
  * the slot             its disk                                                  then
  * at rest on A         FAILED or DRAINING                                        BeginMove, at once
  * at rest on A         AWAY, or its OSD DOWN, for the wait below                 BeginMove
+ * A to B               one of the two is there, and not compared yet             nothing: the other may have the only copy of a shard
  * A to B, all settled  B is there                                                EndMove
  * A to B               A is HEALTHY again, and shards are as well on it as on B  CancelMove
  * A to B               B FAILED, or away for the wait                            RetargetMove
@@ -65,6 +68,7 @@ final class MovePlanning {
     private final Duration shortWait;
     private final Duration flapWait;
     private final Duration longWait;
+    private final Predicate<DiskRow> compared;
     private final Map<DiskId, Long> awaySince = new HashMap<>();
     private final Map<DiskId, Long> backSince = new HashMap<>();
     /** The map in which no good shard was found that could stand better. */
@@ -73,12 +77,13 @@ final class MovePlanning {
 
     /**
      * Waits before a disk that is away is done without: where one spare or none is left, the same for one that came back a short while ago, and
-     * where two are left.
+     * where two are left. compared: of a disk that is there, do the rows know what it lacks?
      */
-    MovePlanning(Duration shortWait, Duration flapWait, Duration longWait) {
+    MovePlanning(Duration shortWait, Duration flapWait, Duration longWait, Predicate<DiskRow> compared) {
         this.shortWait = shortWait;
         this.flapWait = flapWait.compareTo(shortWait) < 0 ? shortWait : flapWait;
         this.longWait = longWait;
+        this.compared = compared;
     }
 
     /** This node begins to lead. */
@@ -173,6 +178,9 @@ final class MovePlanning {
             Slot slot = group.slots().get(index);
             if (slot.previous().isPresent()) {
                 DiskId before = slot.previous().get();
+                if (!Stream.of(before, slot.current()).filter(map::there).flatMap(disk -> map.disk(disk).stream()).allMatch(compared)) {
+                    continue;
+                }
                 if (map.there(slot.current()) && complete.test(group, index)) {
                     return Optional.of(new Command.EndMove(group.id(), index, slot.current(), before, group.epoch()));
                 }
@@ -204,10 +212,7 @@ final class MovePlanning {
                     ? new Command.RetargetMove(group.id(), index, slot.current(), target.get(), group.epoch())
                     : new Command.BeginMove(group.id(), index, slot.current(), target.get(), group.epoch()));
         }
-        // A SUSPECT disk may not be compared yet, and lack what the target would be told to delete.
-        boolean deletes = slot.settled().isPresent()
-                && map.disk(slot.current()).filter(disk -> disk.state() != DiskState.FAILED).isPresent();
-        return source.filter(disk -> !(full && disk.state() == DiskState.DRAINING) && !(deletes && disk.state() == DiskState.SUSPECT))
+        return source.filter(disk -> !(full && disk.state() == DiskState.DRAINING))
                 .map(disk -> new Command.CancelMove(group.id(), index, slot.current(), disk.id(), group.epoch()));
     }
 
@@ -237,7 +242,6 @@ final class MovePlanning {
         return nanos >= (group.scheme().m() - gone >= 2 ? longWait : least).toNanos();
     }
 
-    /** SUSPECT is also a disk that is back and may lack some of what it had. */
     private static boolean isHealthy(ClusterMap map, DiskId disk) {
         return map.disk(disk).filter(row -> row.state() == DiskState.HEALTHY && up(map, row)).isPresent();
     }

@@ -2,7 +2,9 @@ package io.objectio.meta.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.OsdId;
@@ -12,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HeartbeatsTest {
     private final Heartbeats heartbeats = new Heartbeats(Duration.ofSeconds(30));
@@ -45,5 +49,16 @@ class HeartbeatsTest {
         assertThat(heartbeats.pace()).isEqualTo(new DiskPace(110, 0));
         heard(5, 0, 8_000);
         assertThat(heartbeats.pace()).as("the lower middle, which a slow disk does not move").isEqualTo(new DiskPace(110, 6_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HEALTHY, SUSPECT, comparing, true", "SUSPECT, SUSPECT, slow, true", "SUSPECT, SUSPECT, comparing, false",
+            "SUSPECT, HEALTHY, '', false", "FULL, FULL, full, true", "FULL, FULL, comparing, false", "DRAINING, HEALTHY, '', true",
+            "DRAINING, FULL, full, true", "DRAINING, SUSPECT, comparing, false", "DRAINING, AWAY, not there, false"})
+    void aDiskIsComparedIfItsRowOrAFittingReportSaysSo(DiskState inTheMap, DiskState reported, String text, boolean compared) {
+        DiskRow row = new DiskRow(new DiskId(0, 1), new OsdId("osd1"), "/d", Incarnation.of(1, 1), inTheMap, 1, FailureDomain.ofHost("h"));
+        heartbeats.heard(row.osd(), List.of(new DiskReport(row.id(), "/d", row.incarnation(), reported, 1, 0, 1, 0, 0, text)), 0);
+
+        assertThat(heartbeats.compared(row)).isEqualTo(compared);
     }
 }

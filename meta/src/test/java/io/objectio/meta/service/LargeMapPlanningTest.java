@@ -35,7 +35,7 @@ class LargeMapPlanningTest {
     private static final int GROUPS = 2_500;
     private static final Duration WAIT = Duration.ofSeconds(1);
 
-    private final MovePlanning planning = new MovePlanning(WAIT, WAIT, WAIT);
+    private final MovePlanning planning = new MovePlanning(WAIT, WAIT, WAIT, _ -> true);
 
     private static OsdId osd(int host) { return new OsdId("osd" + host); }
 

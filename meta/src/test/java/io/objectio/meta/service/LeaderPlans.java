@@ -23,7 +23,7 @@ import java.util.function.ToLongFunction;
 
 /** What a leader decides about groups and repair, without its log and threads. */
 public final class LeaderPlans {
-    private final MovePlanning moves = new MovePlanning(Duration.ofSeconds(2), Duration.ofSeconds(30), Duration.ofMinutes(10));
+    private final MovePlanning moves = new MovePlanning(Duration.ofSeconds(2), Duration.ofSeconds(30), Duration.ofMinutes(10), _ -> true);
     private final RepairDesk desk;
     private final Ticker ticker;
     private long term = 1;

@@ -33,6 +33,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Eight disks, two on each of four hosts; the group is on disks 1 to 6. */
 class MovePlanningTest {
@@ -40,7 +42,9 @@ class MovePlanningTest {
     private static final Epoch EPOCH = Epoch.of(1, 4);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-    private final MovePlanning planning = new MovePlanning(Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ofMinutes(5));
+    private final Set<DiskId> comparing = new HashSet<>();
+    private final MovePlanning planning = new MovePlanning(Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ofMinutes(5),
+            disk -> !comparing.contains(disk.id()));
     private final Map<Integer, DiskState> states = new HashMap<>();
     private final Set<Integer> down = new HashSet<>();
     private Set<SlotMove> wanted = Set.of();
@@ -347,10 +351,17 @@ class MovePlanningTest {
         assertThat(plan(1)).isEmpty();
     }
 
-    @Test
-    void copiesAreNotGivenUpForADiskThatMayNotBeComparedYet() {
-        states.putAll(Map.of(3, DiskState.SUSPECT, 7, DiskState.FULL, 8, DiskState.FAILED));
+    @ParameterizedTest
+    @CsvSource({"3, FAILED, CancelMove", "3, HEALTHY, RetargetMove", "7, HEALTHY, EndMove"})
+    @DisplayName("D4: no copies are given up for those of a disk that is not compared yet")
+    void aMoveWaitsForTheComparisonOfItsDisks(int uncompared, DiskState spare, String afterwards) {
+        states.putAll(Map.of(3, DiskState.SUSPECT, 7, DiskState.FULL, 8, spare));
         slots.set(2, new Slot(disk(7), Optional.of(disk(3)), Optional.of(new BlobId(SessionId.of(1, 1), 1))));
+        complete = uncompared == 7;
+        comparing.add(disk(uncompared));
         assertThat(plan(0)).isEmpty();
+
+        comparing.clear();
+        assertThat(plan(1)).extracting(command -> command.getClass().getSimpleName()).containsExactly(afterwards);
     }
 }
