@@ -4,7 +4,6 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
-import io.objectio.common.config.ByteRate;
 import io.objectio.common.placement.SpreadBound;
 import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.command.Command;
@@ -83,7 +82,7 @@ final class RepairAdmin {
                 : desk.etaSeconds(damaged.stream().map(DamagedBlob::toMend).reduce(reader.toRepair(map), Volume::plus));
         return new AdminResponse.RepairStatus(settings.paused(), settings.bytesPerSecond(), queue, Math.min(queue, view.inFlight()),
                 view.completed(),
-                eta, reason(reader, map, counts, view, waiting), counts.missing(), counts.lost(),
+                eta, RepairReason.of(reader, map, counts, view, waiting), counts.missing(), counts.lost(),
                 moving,
                 (int) waiting,
                 misplaced(reader, map, counts),
@@ -118,61 +117,6 @@ final class RepairAdmin {
             }
         }
         return rates;
-    }
-
-    private static String reason(MetaReader reader, ClusterMap map, Counts counts, RepairDesk.View view, long waiting) {
-        RepairSettings settings = reader.repairSettings();
-        if (settings.paused()) {
-            return "paused by an operator"
-                    + (view.findings() > 0 ? ", and " + view.findings() + " shards that were found damaged or absent wait" : "")
-                    + "; `objectio-cli repair resume` goes on";
-        }
-        if (view.workers() == 0) {
-            return "no repair manager is in touch with the metadata leader";
-        }
-        if (view.candidates().isEmpty()) {
-            return RepairDesk.queue(reader.countsBy(map)) == 0 && waiting == 0 ? nothingMissing(reader, map, view) : noDisk(map, waiting);
-        }
-        boolean allWait = view.candidates().stream().allMatch(candidate -> view.waiting().containsKey(candidate.work()));
-        if (allWait) {
-            return (waiting > 0 ? noDisk(map, waiting) + "; of the rest " : "") + whatFailed(counts, view)
-                    + view.waiting().values().iterator().next();
-        }
-        String limit = settings.bytesPerSecond() > 0 ? "limited by an operator to " + new ByteRate(settings.bytesPerSecond()) + "; " : "";
-        return limit + view.pace().orElse("a repair manager is about to take the next task");
-    }
-
-    /** Objects that have too few shards are in no queue, and are tried all the same. */
-    private static String whatFailed(Counts counts, RepairDesk.View view) {
-        boolean onlyStandIns = view.candidates().stream()
-                .allMatch(candidate -> candidate.work() instanceof RepairOrder.Work.Exceptions(var _, int gone) && gone == 0);
-        if (onlyStandIns && RepairDesk.queue(counts) == 0 && counts.lost() == 0) {
-            return "no shard is missing; some wait on stand-ins until their own disks take them: ";
-        }
-        return RepairDesk.queue(counts) == 0 && counts.lost() > 0
-                ? counts.lost() + " objects have too few shards (`objectio-cli repair lost` names them) and are tried again at growing"
-                        + " intervals, at once when a disk is back; the last try: "
-                : "the last try failed, tried again later: ";
-    }
-
-    private static String nothingMissing(MetaReader reader, ClusterMap map, RepairDesk.View view) {
-        int damaged = RepairList.damaged(reader.damagedBlobs(map), map).size();
-        if (damaged > 0) {
-            return damaged + " shards cannot be made again; `objectio-cli repair list --state unrepairable` names them";
-        }
-        if (view.findings() == 0 && view.passes().stream().anyMatch(pass -> !pass.done())) {
-            return "a pass reads shards and mends what is not good";
-        }
-        return view.findings() > 0
-                ? "looks at shards that were found damaged or absent"
-                        + view.findingsRest().map(cause -> "; the last try failed, tried again later: " + cause)
-                                .or(() -> view.pace().map(pace -> "; " + pace)).orElse("")
-                : "nothing to repair";
-    }
-
-    private static String noDisk(ClusterMap map, long slots) {
-        return slots + " slots are on disks that are away or have failed: they are waited for, or there is no other disk to take them ("
-                + map.disks().stream().filter(disk -> map.writable(disk.id())).count() + " disks take shards)";
     }
 
     // ---- orders

@@ -181,8 +181,7 @@ final class RepairDesk {
             }
         }
         Map<RepairOrder.Work, String> waiting = new HashMap<>();
-        candidates.forEach(candidate -> leases.waiting(new RepairLeases.Subject.Group(candidate.work()), now)
-                .ifPresent(wait -> waiting.put(candidate.work(), wait.cause())));
+        candidates.forEach(candidate -> whyItWaits(candidate, now).ifPresent(why -> waiting.put(candidate.work(), why)));
         Set<PgId> checked = checks.values().stream().filter(RepairChecks.Hinted.class::isInstance).flatMap(one -> one.blobs().stream())
                 .map(CheckedBlob::pg).collect(Collectors.toSet());
         return new View(candidates, active, waiting, open.size(), open.whyResting(), rates.workers(now), rates.inFlight(now),
@@ -192,7 +191,7 @@ final class RepairDesk {
     /** Empty while nothing goes on: then there is no end in sight. */
     synchronized Optional<Long> etaSeconds(Volume left) {
         long now = ticker.nanos();
-        boolean allWait = candidates.stream().allMatch(one -> leases.waiting(new RepairLeases.Subject.Group(one.work()), now).isPresent());
+        boolean allWait = candidates.stream().allMatch(one -> whyItWaits(one, now).isPresent());
         return allWait && checks.isEmpty() && hints.size() == 0 ? Optional.empty() : rates.etaSeconds(left, now);
     }
 
@@ -202,6 +201,12 @@ final class RepairDesk {
     }
 
     // ---- inside
+
+    private Optional<String> whyItWaits(RepairOrder.Candidate candidate, long now) {
+        return candidate.lacksDisk()
+                ? Optional.of("no disk can take them now")
+                : leases.waiting(new RepairLeases.Subject.Group(candidate.work()), now).map(RepairLeases.Waiting::cause);
+    }
 
     private static long queue(PgRow group, List<GroupLoss> losses) {
         return losses.stream().filter(loss -> loss.gone() > 0 && loss.gone() <= group.scheme().m()).mapToLong(GroupLoss::pairs).sum();
@@ -281,7 +286,7 @@ final class RepairDesk {
                 tasks.add(ofFindings(reader, map, worker, now));
             }
             RepairLeases.Subject subject = new RepairLeases.Subject.Group(candidate.work());
-            if (tasks.size() < want && leases.free(subject, now)) {
+            if (tasks.size() < want && !candidate.lacksDisk() && leases.free(subject, now)) {
                 tasks.add(task(leases.grant(subject, worker, now).id(), candidate));
             }
         }

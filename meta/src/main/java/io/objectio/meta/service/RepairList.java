@@ -113,7 +113,7 @@ final class RepairList {
             case RepairOrder.Work.Move(var pg) -> blob.pg().equals(pg);
             case RepairOrder.Work.Exceptions(var pg, var gone) -> blob.pg().equals(pg) && blob.exceptions() && blob.gone() == gone;
         }).mapToInt(DamagedBlob::spares).reduce(candidate.spares(), Math::min);
-        return new RepairOrder.Candidate(candidate.work(), spares, candidate.objects());
+        return new RepairOrder.Candidate(candidate.work(), spares, candidate.objects(), candidate.lacksDisk());
     }
 
     private static Repair repair(MetaReader reader, ClusterMap map, RepairOrder.Candidate candidate, RepairDesk.View view) {

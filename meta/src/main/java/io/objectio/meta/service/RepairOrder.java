@@ -7,10 +7,9 @@ import io.objectio.meta.state.GroupLoss;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * What there is to repair, out of the map and the counts: a few rows for each group and no look at blobs. Pure.
@@ -33,8 +32,11 @@ final class RepairOrder {
         record Exceptions(PgId pg, int gone) implements Work {}
     }
 
-    /** objects: (blob, owner) pairs that it is about, as far as the counts tell. */
-    record Candidate(Work work, int spares, long objects) {
+    /**
+     * @param objects   (blob, owner) pairs that it is about, as far as the counts tell
+     * @param lacksDisk it is listed and not leased: a worker would look through all its rows for nothing, and there may be millions
+     */
+    record Candidate(Work work, int spares, long objects, boolean lacksDisk) {
         boolean owned() { return objects > 0; }
     }
 
@@ -51,11 +53,12 @@ final class RepairOrder {
                 int worst = lacking.stream().filter(loss -> loss.pairs() > 0 || loss.garbage() > 0).mapToInt(GroupLoss::gone).max()
                         .orElse(0);
                 found.add(new Candidate(new Work.Move(group.id()), m - worst,
-                        lacking.stream().filter(loss -> loss.gone() > 0).mapToLong(GroupLoss::pairs).sum()));
+                        lacking.stream().filter(loss -> loss.gone() > 0).mapToLong(GroupLoss::pairs).sum(), false));
             }
-            Map<Integer, Long> byGone = new TreeMap<>();
-            lacking.stream().filter(GroupLoss::exceptions).forEach(loss -> byGone.merge(loss.gone(), loss.pairs(), Long::sum));
-            byGone.forEach((gone, pairs) -> found.add(new Candidate(new Work.Exceptions(group.id(), gone), m - gone, pairs)));
+            lacking.stream().filter(GroupLoss::exceptions).collect(Collectors.groupingBy(GroupLoss::gone)).forEach(
+                    (gone, alike) -> found.add(new Candidate(new Work.Exceptions(group.id(), gone), m - gone,
+                            alike.stream().mapToLong(GroupLoss::pairs).sum(),
+                            gone <= m && alike.stream().noneMatch(GroupLoss::placeable))));
         }
         found.sort(Comparator.comparingInt(Candidate::spares).thenComparing(candidate -> !candidate.owned())
                 .thenComparingLong(candidate -> firstSeen.apply(candidate.work())).thenComparing(candidate -> candidate.work().pg()));

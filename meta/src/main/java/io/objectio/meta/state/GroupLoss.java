@@ -11,8 +11,9 @@ import io.objectio.common.cluster.PgRow;
  * @param settled   a bit for each moving slot that has passed them, and of which they have no row
  * @param pairs     (blob, owner) pairs
  * @param garbage   blobs without owner
+ * @param placeable false where no disk could take a shard that they lack or have on a stand-in
  */
-public record GroupLoss(int gone, int missing, int elsewhere, int settled, long pairs, long garbage) {
+public record GroupLoss(int gone, int missing, int elsewhere, int settled, long pairs, long garbage, boolean placeable) {
     public boolean exceptions() { return missing > 0 || elsewhere > 0; }
 
     /** Are they unreadable now, and would a move of that slot to yet another disk forget one of their shards? */

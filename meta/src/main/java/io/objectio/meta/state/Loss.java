@@ -8,9 +8,8 @@ import io.objectio.common.id.PgId;
 record Loss(PgId pg, Slots slots, BlobSum sum) {
     /** By the disks as this map has them; group: its row there. */
     GroupLoss judged(ClusterMap map, PgRow group) {
-        return new GroupLoss(Integer.bitCount(slots.gone(map, group)), Integer.bitCount(slots.missing()), slots.elsewhere().size(),
-                slots.settled(),
-                sum.pairs(),
-                sum.garbage());
+        int gone = slots.gone(map, group);
+        return new GroupLoss(Integer.bitCount(gone), Integer.bitCount(slots.missing()), slots.elsewhere().size(),
+                slots.settled(), sum.pairs(), sum.garbage(), slots.placeable(map, group, gone));
     }
 }

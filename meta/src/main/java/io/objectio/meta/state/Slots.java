@@ -2,6 +2,7 @@ package io.objectio.meta.state;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
@@ -14,6 +15,7 @@ import io.objectio.protocol.wire.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Where the shards of a blob are, as far as it differs from the slots of its group. Blobs that have this in common are counted together, so that
@@ -71,6 +73,14 @@ public record Slots(int missing, int settled, List<At> elsewhere) {
             }
         }
         return gone;
+    }
+
+    /** Is a shard gone or due to leave its stand-in, and does a disk that has none of the good ones take shards? Repair may still find that disk unfit. */
+    boolean placeable(ClusterMap map, PgRow pg, int gone) {
+        boolean due = gone != 0 || elsewhere.stream().anyMatch(at -> map.writable(pg.slots().get(at.slot()).current())
+                || map.disk(at.disk()).filter(disk -> disk.state() == DiskState.DRAINING).isPresent());
+        return due && map.disks().stream().map(DiskRow::id).filter(map::writable).anyMatch(disk -> IntStream.range(0, pg.slots().size())
+                .noneMatch(index -> (gone >>> index & 1) == 0 && home(pg, index).equals(disk)));
     }
 
     /** How many of the shards are on that disk and nowhere else yet: of a slot that moves from it, those that the new disk lacks. */

@@ -66,7 +66,7 @@ class MovePlanningTest {
                 .toList();
         PgRow group = new PgRow(PG, CodingScheme.RS_4_2, EPOCH, slots);
         return planning.plan(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks, List.of(group)),
-                _ -> List.of(new GroupLoss(gone, 0, 0, -1, objects, 0)), (_, _) -> complete, wanted,
+                _ -> List.of(new GroupLoss(gone, 0, 0, -1, objects, 0, true)), (_, _) -> complete, wanted,
                 new MoveTargets.Sizes(_ -> free, _ -> 1), seconds * SECOND);
     }
 

@@ -39,7 +39,7 @@ class RepairOrderTest {
     }
 
     private static GroupLoss loss(int gone, int missing, int elsewhere, long pairs, long garbage) {
-        return new GroupLoss(gone, missing, elsewhere, 0, pairs, garbage);
+        return new GroupLoss(gone, missing, elsewhere, 0, pairs, garbage, true);
     }
 
     private static List<Candidate> candidates(Map<PgRow, List<GroupLoss>> groups, Map<Work, Long> seen) {
@@ -65,7 +65,7 @@ class RepairOrderTest {
         Map<PgRow, List<GroupLoss>> groups = Map.of(group(1, true),
                 List.of(loss(0, 0, 0, 10, 0), loss(2, 1, 0, 1, 0), loss(1, 0, 0, 50, 0)));
 
-        assertThat(candidates(groups, Map.of())).contains(new Candidate(new Work.Move(pg(1)), M - 2, 51));
+        assertThat(candidates(groups, Map.of())).contains(new Candidate(new Work.Move(pg(1)), M - 2, 51, false));
     }
 
     @Test
@@ -73,8 +73,8 @@ class RepairOrderTest {
         Map<PgRow, List<GroupLoss>> groups = Map.of(group(1, false),
                 List.of(loss(1, 1, 0, 10, 0), loss(2, 2, 0, 3, 0), loss(0, 0, 1, 4, 0), loss(1, 0, 0, 99, 0), loss(2, 1, 1, 2, 0)));
 
-        assertThat(candidates(groups, Map.of())).containsExactly(new Candidate(new Work.Exceptions(pg(1), 2), 0, 5),
-                new Candidate(new Work.Exceptions(pg(1), 1), 1, 10), new Candidate(new Work.Exceptions(pg(1), 0), 2, 4));
+        assertThat(candidates(groups, Map.of())).containsExactly(new Candidate(new Work.Exceptions(pg(1), 2), 0, 5, false),
+                new Candidate(new Work.Exceptions(pg(1), 1), 1, 10, false), new Candidate(new Work.Exceptions(pg(1), 0), 2, 4, false));
     }
 
     @Test

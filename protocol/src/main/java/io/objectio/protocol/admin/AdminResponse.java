@@ -163,7 +163,7 @@ public sealed interface AdminResponse extends Message {
         QUEUED,
         /** A worker has it. */
         ACTIVE,
-        /** The last try failed: it is tried again after a while. */
+        /** No disk can take the shards; or the last try failed, and it is tried again after a while. */
         WAITING,
         /** Fewer than k good shards are known. */
         UNREPAIRABLE

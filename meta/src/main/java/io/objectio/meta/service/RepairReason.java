@@ -1,0 +1,82 @@
+package io.objectio.meta.service;
+
+import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.config.ByteRate;
+import io.objectio.meta.command.RepairSettings;
+import io.objectio.meta.state.Counts;
+import io.objectio.meta.state.MetaReader;
+import java.util.Optional;
+
+/** The line of {@code repair status} that says why repair goes at its speed, or stands still. */
+final class RepairReason {
+    private RepairReason() {}
+
+    /** waiting: slots that are at rest on a disk that is not there. */
+    static String of(MetaReader reader, ClusterMap map, Counts counts, RepairDesk.View view, long waiting) {
+        RepairSettings settings = reader.repairSettings();
+        if (settings.paused()) {
+            return "paused by an operator"
+                    + (view.findings() > 0 ? ", and " + view.findings() + " shards that were found damaged or absent wait" : "")
+                    + "; `objectio-cli repair resume` goes on";
+        }
+        if (view.workers() == 0) {
+            return "no repair manager is in touch with the metadata leader";
+        }
+        if (view.candidates().isEmpty()) {
+            return RepairDesk.queue(reader.countsBy(map)) == 0 && waiting == 0 ? nothingMissing(reader, map, view) : noDisk(map, waiting);
+        }
+        boolean allWait = view.candidates().stream().allMatch(candidate -> view.waiting().containsKey(candidate.work()));
+        if (allWait) {
+            return standstill(map, counts, view, waiting);
+        }
+        String limit = settings.bytesPerSecond() > 0 ? "limited by an operator to " + new ByteRate(settings.bytesPerSecond()) + "; " : "";
+        return limit + view.pace().orElse("a repair manager is about to take the next task");
+    }
+
+    private static String standstill(ClusterMap map, Counts counts, RepairDesk.View view, long waiting) {
+        Optional<String> lastTry = view.candidates().stream().filter(candidate -> !candidate.lacksDisk()).findFirst()
+                .map(candidate -> view.waiting().get(candidate.work()));
+        boolean onlyStandIns = view.candidates().stream()
+                .allMatch(candidate -> candidate.work() instanceof RepairOrder.Work.Exceptions(var _, int gone) && gone == 0);
+        if (onlyStandIns && RepairDesk.queue(counts) == 0 && counts.lost() == 0) {
+            return "no shard is missing; some wait on stand-ins until their own disks take them" + lastTry.map(": "::concat).orElse("");
+        }
+        Optional<String> failed = lastTry.map(cause -> whatFailed(counts) + cause);
+        return waiting > 0
+                ? noDisk(map, waiting) + failed.map("; of the rest "::concat).orElse("")
+                : failed.orElse(
+                        "no disk can take what is missing (" + writable(map) + " disks take shards): delete objects, or add a disk");
+    }
+
+    /** Objects that have too few shards are in no queue, and are tried all the same. */
+    private static String whatFailed(Counts counts) {
+        return RepairDesk.queue(counts) == 0 && counts.lost() > 0
+                ? counts.lost() + " objects have too few shards (`objectio-cli repair lost` names them) and are tried again at growing"
+                        + " intervals, at once when a disk is back; the last try: "
+                : "the last try failed, tried again later: ";
+    }
+
+    private static String nothingMissing(MetaReader reader, ClusterMap map, RepairDesk.View view) {
+        int damaged = RepairList.damaged(reader.damagedBlobs(map), map).size();
+        if (damaged > 0) {
+            return damaged + " shards cannot be made again; `objectio-cli repair list --state unrepairable` names them";
+        }
+        if (view.findings() == 0 && view.passes().stream().anyMatch(pass -> !pass.done())) {
+            return "a pass reads shards and mends what is not good";
+        }
+        return view.findings() > 0
+                ? "looks at shards that were found damaged or absent"
+                        + view.findingsRest().map(cause -> "; the last try failed, tried again later: " + cause)
+                                .or(() -> view.pace().map(pace -> "; " + pace)).orElse("")
+                : "nothing to repair";
+    }
+
+    private static String noDisk(ClusterMap map, long slots) {
+        long writable = writable(map);
+        return slots + " slots are on disks that are away or have failed" + (map.pgs().stream().allMatch(pg -> writable < pg.slots().size())
+                ? ", and only " + writable + " disks take shards: bring a disk back, replace it or add one"
+                : ": they are waited for, or there is no other disk to take them (" + writable + " disks take shards)");
+    }
+
+    private static long writable(ClusterMap map) { return map.disks().stream().filter(disk -> map.writable(disk.id())).count(); }
+}

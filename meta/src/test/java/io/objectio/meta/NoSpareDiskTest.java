@@ -1,0 +1,39 @@
+package io.objectio.meta;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.cluster.DiskState;
+import io.objectio.common.id.DiskId;
+import io.objectio.common.id.Incarnation;
+import io.objectio.protocol.admin.AdminRequest;
+import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.meta.Mutation;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Six disks, of which one takes nothing. */
+class NoSpareDiskTest {
+    @ParameterizedTest
+    @CsvSource({"FULL, delete objects", "AWAY, bring a disk back"})
+    @DisplayName("R23: missing shards that no disk can take are listed, and nobody looks through them until one can")
+    void workWithoutADiskIsNotLeased(DiskState state, String advice, @TempDir Path directory) throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            DiskId disk = store.group().slots().get(1).current();
+            store.lose(store.putObject(store.createBucket(1, "photos"), "a", 2), 1);
+            store.submit(new Mutation.DiskChanged(disk, Incarnation.of(1, 1), state, "a test"));
+
+            assertThat(store.lease("rm1", List.of(), List.of()).tasks()).isEmpty();
+            assertThat(((AdminResponse.RepairStatus) store.ask(new AdminRequest.GetRepairStatus())).reason()).contains(advice);
+            assertThat(((AdminResponse.RepairsAre) store.ask(new AdminRequest.ListRepairs(Optional.empty(), "", 10))).repairs())
+                    .extracting(AdminResponse.Repair::state).containsExactly(AdminResponse.RepairState.WAITING);
+
+            store.submit(new Mutation.DiskChanged(disk, Incarnation.of(1, 1), DiskState.HEALTHY, "a test"));
+            assertThat(store.lease("rm1", List.of(), List.of()).tasks()).hasSize(1);
+        }
+    }
+}
