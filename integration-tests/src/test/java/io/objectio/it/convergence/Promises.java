@@ -39,7 +39,7 @@ final class Promises {
     void atRest() {
         always();
         each("it lacks a shard that a free disk could take", blob -> there(blob) == blob.group().slots().size() || !readable(blob)
-                || behindACut(blob) || free(blob).allMatch(disk -> keptByAMove(blob, disk)));
+                || free(blob).allMatch(disk -> keptByAMove(blob, disk)));
         each("rot stays on a disk that takes shards", blob -> !readable(blob)
                 || blob.copies().stream().noneMatch(copy -> rotten(copy) && map.writable(copy.disk()) && only(blob, copy)));
         countsAreTrue();
@@ -87,11 +87,6 @@ final class Promises {
     private boolean couldBeDrained(NamedShards blob, NamedShards.Copy copy) {
         return row(copy.disk()).state() == DiskState.DRAINING && map.there(copy.disk()) && only(blob, copy) && couldMove(blob, copy)
                 && blob.row().exceptions().stream().allMatch(row -> row.index() == copy.shard().index()) && !anyUnreadable();
-    }
-
-    /** A way around a cut link is sought with the blobs at the cursor: where those cannot be made, none is found for the others. */
-    private boolean behindACut(NamedShards blob) {
-        return !cluster.cut.isEmpty() && blobs.stream().anyMatch(other -> other.group().equals(blob.group()) && !readable(other));
     }
 
     private boolean anyUnreadable() { return !blobs.stream().allMatch(this::readable); }

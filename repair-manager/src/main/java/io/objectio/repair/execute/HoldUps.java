@@ -55,10 +55,10 @@ final class HoldUps {
         this.made = made;
     }
 
-    /** The outcome of that shard as the cursor is to take it. */
-    Outcome judged(ShardId shard, Outcome outcome) {
+    /** The outcome of that shard as the cursor is to take it. hasRows: its blob has other sources than the rest, so their silence says nothing of those. */
+    Outcome judged(ShardId shard, boolean hasRows, Outcome outcome) {
         return outcome instanceof Outcome.Unrepairable(var why, var passing) && passing
-                ? new Outcome.Unrepairable(why, heldUp(shard))
+                ? new Outcome.Unrepairable(why, hasRows ? SlotAdvance.heldUp(group, shard.blob(), map::readable) : heldUp(shard))
                 : outcome;
     }
 

@@ -151,7 +151,8 @@ final class MoveRun implements TaskRun {
             HoldUps holdUps) {
         return plans.stream().filter(plan -> !group.slots().get(index).settled(plan.blob().row().blob())).map(plan -> {
             ShardId shard = new ShardId(group.id(), plan.blob().row().blob(), index);
-            return new SlotAdvance.Step(shard.blob(), outcome(plan, index, made).map(outcome -> holdUps.judged(shard, outcome)));
+            boolean hasRows = !plan.blob().row().exceptions().isEmpty();
+            return new SlotAdvance.Step(shard.blob(), outcome(plan, index, made).map(outcome -> holdUps.judged(shard, hasRows, outcome)));
         }).toList();
     }
 

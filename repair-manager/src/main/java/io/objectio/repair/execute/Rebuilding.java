@@ -20,6 +20,7 @@ import io.objectio.repair.plan.BlobPlan;
 import io.objectio.repair.plan.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -99,7 +101,10 @@ final class Rebuilding {
         return made;
     }
 
-    /** Tries other OSDs with two blobs, as one may be past repair, and gives the rest to the first that makes either. Empty if none does. */
+    /**
+     * Tries other OSDs with two blobs, as one may be past repair, and gives the rest to the first that makes either. If none does: what those two lack
+     * where the most sources answer, as the cursor waits for a link but not for a blob that is past repair.
+     */
     private Map<ShardId, Made> byDetour(List<BlobPlan> plans, CodingScheme scheme, boolean endangered)
             throws OutOfReachException, InterruptedException {
         ClusterMap map = meta.map(plans.getFirst().blob().row().pgEpoch());
@@ -109,6 +114,7 @@ final class Rebuilding {
             return Map.of();
         }
         List<BlobPlan> probes = Stream.of(hopeful.getFirst(), hopeful.getLast()).distinct().toList();
+        Map<ShardId, Made> lacking = new HashMap<>();
         for (Place via : Detours.candidates(map, probes.getFirst(), scheme.k())) {
             Map<ShardId, Made> made = ask(probes, _ -> via, scheme, endangered);
             if (probes.stream().anyMatch(plan -> Placing.outcome(plan, plan.firstTarget().index(), made) instanceof Outcome.Durable)) {
@@ -116,8 +122,13 @@ final class Rebuilding {
                 made.putAll(ask(plans.stream().filter(plan -> !probes.contains(plan)).toList(), _ -> via, scheme, endangered));
                 return made;
             }
+            made.forEach((shard, one) -> {
+                if (one.outcome() instanceof Outcome.Unrepairable) {
+                    lacking.merge(shard, one, BinaryOperator.minBy(Comparator.comparingInt(tried -> tried.silent().size())));
+                }
+            });
         }
-        return Map.of();
+        return lacking;
     }
 
     /** makers: by the first target. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("R22, R23: what cannot be made in a move stops nothing that can")
 @Timeout(20)
@@ -147,6 +148,24 @@ class HeldUpMoveTest {
         neverWritten(5);
         exceptions(1);
         assertThat(cluster.lacking()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @DisplayName("R25: behind a cut link, a blob that is past repair does not hold up its group")
+    void aDetourIsFoundBehindABlobThatCannotBeMade(boolean knownToTheRows) throws Exception {
+        cluster.blobBytes = 1 << 30;
+        cluster.lose(3, 7);
+        cluster.states.put(4, DiskState.AWAY);
+        cluster.cut.addAll(List.of("osd4", "osd3"));
+        neverWritten(1);
+        if (!knownToTheRows) {
+            cluster.blobs.get(blob(1)).clear();
+        }
+
+        move();
+
+        assertThat(cluster.lacking()).filteredOn(shard -> shard.index() == 2).containsExactly(new ShardId(PG, blob(1), 2));
     }
 
     private void neverWritten(int counter) {
