@@ -65,6 +65,11 @@ public record VerifyFullView(long blobs, long shards, long corrupt, long missing
         if (unrecoverable > 0 && corrupt > 0) {
             lines.add("It also uses the good parts of corrupt shards, which may be enough. What it cannot mend: objectio-cli repair lost");
         }
+        if (unreferenced > 0) {
+            lines.add("");
+            lines.add("Unnamed shards are left by writes that were cut off, and on disks that came back. They are removed by themselves,");
+            lines.add("every 6 hours by default, unless objectio-cli gc status says otherwise.");
+        }
         return lines;
     }
 

@@ -106,4 +106,13 @@ class VerifyFullTest {
         assertThat(console.ask("verify")).isEqualTo(2);
         assertThat(console.err).contains("verify needs --full");
     }
+
+    @Test
+    void saysWhatBecomesOfUnnamedShards() {
+        console.store.answer(new AdminRequest.VerifyFull(""),
+                new AdminResponse.VerifiedPage("", true, 20, 20, 120, 0, 0, 0, 0, 3, List.of()));
+
+        assertThat(console.ask("verify", "--full")).isEqualTo(8);
+        assertThat(console.out).contains("Unnamed:     3 shards", "removed by themselves", "objectio-cli gc status");
+    }
 }
