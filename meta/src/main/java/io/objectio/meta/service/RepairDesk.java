@@ -204,7 +204,7 @@ final class RepairDesk {
 
     private Optional<String> whyItWaits(RepairOrder.Candidate candidate, long now) {
         return candidate.lacksDisk()
-                ? Optional.of("no disk can take them now")
+                ? Optional.of("waits for a disk that takes shards")
                 : leases.waiting(new RepairLeases.Subject.Group(candidate.work()), now).map(RepairLeases.Waiting::cause);
     }
 

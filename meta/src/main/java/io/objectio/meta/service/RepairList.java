@@ -132,7 +132,7 @@ final class RepairList {
             case RepairOrder.Work.Exceptions(var pg, var gone) ->
                 new Repair(state, "exceptions", pg, single(reader, candidate, gone), candidate.objects(),
                         candidate.spares(), Optional.empty(),
-                        (gone == 0 ? "shards on other disks than their slots" : gone + " shards missing")
+                        (gone == 0 ? "shards on other disks than their slots" : gone == 1 ? "1 shard missing" : gone + " shards missing")
                                 + (detail.isEmpty() ? "" : "; " + detail));
         };
     }

@@ -9,7 +9,11 @@ record Loss(PgId pg, Slots slots, BlobSum sum) {
     /** By the disks as this map has them; group: its row there. */
     GroupLoss judged(ClusterMap map, PgRow group) {
         int gone = slots.gone(map, group);
-        return new GroupLoss(Integer.bitCount(gone), Integer.bitCount(slots.missing()), slots.elsewhere().size(),
+        // What was written to a moving slot keeps its row until after the move. Only a blob that lacks a shard is looked at for it.
+        int elsewhere = (int) slots.elsewhere().stream()
+                .filter(at -> gone != 0 || !at.disk().equals(group.slots().get(at.slot()).current()))
+                .count();
+        return new GroupLoss(Integer.bitCount(gone), Integer.bitCount(slots.missing()), elsewhere,
                 slots.settled(), sum.pairs(), sum.garbage(), slots.placeable(map, group, gone));
     }
 }
