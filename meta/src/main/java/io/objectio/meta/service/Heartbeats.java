@@ -78,11 +78,13 @@ final class Heartbeats {
         return reports;
     }
 
-    /** Has the disk told what it lacks? Its row says so only if it is HEALTHY, and a report of another state may be from before it came back. */
+    /** Has a disk that is there told what it lacks? Its row cannot say, and a report of another state may be from before it came back. */
     synchronized boolean compared(DiskRow row) {
-        return row.state() == DiskState.HEALTHY || Stream.ofNullable(heard.get(row.osd())).flatMap(one -> one.disks().stream())
+        // Drain and undrain set these, whatever the disk has reported.
+        boolean mayBeByOrder = row.state() == DiskState.DRAINING || row.state() == DiskState.HEALTHY;
+        return Stream.ofNullable(heard.get(row.osd())).flatMap(one -> one.disks().stream())
                 .filter(report -> report.disk().equals(row.id()) && !report.errorText().equals(DiskReport.COMPARING)).map(DiskReport::state)
-                .anyMatch(state -> row.state() == DiskState.DRAINING ? state.writable() || state == DiskState.FULL : state == row.state());
+                .anyMatch(state -> mayBeByOrder ? state.writable() || state == DiskState.FULL : state == row.state());
     }
 
     /** Those of OSDs that are not silent. */

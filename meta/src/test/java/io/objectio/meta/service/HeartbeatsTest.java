@@ -52,10 +52,11 @@ class HeartbeatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"HEALTHY, SUSPECT, comparing, true", "SUSPECT, SUSPECT, slow, true", "SUSPECT, SUSPECT, comparing, false",
+    @CsvSource({"HEALTHY, HEALTHY, '', true", "HEALTHY, SUSPECT, comparing, false",
+            "HEALTHY, SUSPECT, slow, true", "SUSPECT, SUSPECT, slow, true", "SUSPECT, SUSPECT, comparing, false",
             "SUSPECT, HEALTHY, '', false", "FULL, FULL, full, true", "FULL, FULL, comparing, false", "DRAINING, HEALTHY, '', true",
             "DRAINING, FULL, full, true", "DRAINING, SUSPECT, comparing, false", "DRAINING, AWAY, not there, false"})
-    void aDiskIsComparedIfItsRowOrAFittingReportSaysSo(DiskState inTheMap, DiskState reported, String text, boolean compared) {
+    void aDiskIsComparedIfAFittingReportSaysSo(DiskState inTheMap, DiskState reported, String text, boolean compared) {
         DiskRow row = new DiskRow(new DiskId(0, 1), new OsdId("osd1"), "/d", Incarnation.of(1, 1), inTheMap, 1, FailureDomain.ofHost("h"));
         heartbeats.heard(row.osd(), List.of(new DiskReport(row.id(), "/d", row.incarnation(), reported, 1, 0, 1, 0, 0, text)), 0);
 
