@@ -156,7 +156,7 @@ class HeldUpMoveTest {
     void aDetourIsFoundBehindABlobThatCannotBeMade(boolean knownToTheRows) throws Exception {
         cluster.blobBytes = 1 << 30;
         cluster.lose(3, 7);
-        cluster.states.put(4, DiskState.AWAY);
+        cluster.states.putAll(Map.of(1, DiskState.FULL, 4, DiskState.AWAY));
         cluster.cut.addAll(List.of("osd4", "osd3"));
         neverWritten(1);
         if (!knownToTheRows) {
