@@ -58,7 +58,7 @@ import org.slf4j.LoggerFactory;
 final class LeaderView<R> {
     private static final Logger log = LoggerFactory.getLogger(LeaderView.class);
     private static final Duration END_EXPLAINED = Duration.ofSeconds(3);
-    private static final Duration HAND_OVER = Duration.ofSeconds(3);
+    private static final Duration HAND_OVER = Duration.ofSeconds(1);
     private static final Duration SNAPSHOT_AGE = Duration.ofHours(1);
     static final Duration LOG_SIZE_CHECK = Duration.ofSeconds(10);
     /**
@@ -239,7 +239,7 @@ final class LeaderView<R> {
         }
         if (hungLogs.look(ticker.nanos(), last().index(), synced) && steppingDown.isDone()) {
             log.warn("the leader of the metadata steps down: its disk does not write the log peer={} synced={}", server.getId(), synced);
-            steppingDown = membership.transfer(Optional.empty(), HAND_OVER);
+            steppingDown = membership.resign(HAND_OVER);
         }
     }
 
@@ -373,7 +373,7 @@ final class LeaderView<R> {
             return;
         }
         try {
-            membership.transfer(Optional.empty(), HAND_OVER).get(HAND_OVER.toMillis(), TimeUnit.MILLISECONDS);
+            membership.resign(HAND_OVER).get(HAND_OVER.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             log.info("leadership was not handed over before the stop reason={}", String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {

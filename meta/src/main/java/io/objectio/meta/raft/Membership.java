@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +143,7 @@ final class Membership {
         return change(next, "take out " + leaving.getId());
     }
 
-    /** Lets another member lead; empty: whichever is best. */
+    /** Lets another member lead; empty: the one that has most of the log. */
     CompletableFuture<Void> transfer(Optional<NodeId> to, Duration patience) {
         Optional<RaftPeer> next = to.map(node -> find(node)
                 .orElseThrow(() -> new IllegalArgumentException("there is no member " + node + "; there are " + names())));
@@ -152,6 +153,25 @@ final class Membership {
         if (next.isPresent() && !alive(next.get())) {
             throw new IllegalArgumentException(to.get() + " does not answer, so it cannot lead");
         }
+        RaftPeer successor = next.or(this::successor)
+                .orElseThrow(() -> new IllegalArgumentException("no other member answers, so none can lead; there are " + names()));
+        return handOver(Optional.of(successor), patience);
+    }
+
+    /** Stops leading. Without a successor only where none takes over: a leader that just steps down often wins the election that follows. */
+    CompletableFuture<Void> resign(Duration patience) {
+        return handOver(successor(), patience).exceptionallyCompose(_ -> handOver(Optional.empty(), patience));
+    }
+
+    private Optional<RaftPeer> successor() {
+        Map<String, Long> synced = Followers.synced(division);
+        Map<String, Long> silent = Followers.silentMillis(division);
+        return peers().stream().filter(peer -> !peer.getId().equals(server.getId()) && alive(peer))
+                .max(Comparator.<RaftPeer>comparingLong(peer -> synced.getOrDefault(peer.getId().toString(), -1L))
+                        .thenComparingLong(peer -> -silent.getOrDefault(peer.getId().toString(), Long.MAX_VALUE)));
+    }
+
+    private CompletableFuture<Void> handOver(Optional<RaftPeer> next, Duration patience) {
         return submit(() -> server.transferLeadershipAsync(new TransferLeadershipRequest(client, server.getId(),
                 division.getMemberId().getGroupId(), callIds.incrementAndGet(), next.map(RaftPeer::getId).orElse(null),
                 patience.toMillis())),

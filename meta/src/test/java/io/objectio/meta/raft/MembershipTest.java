@@ -253,4 +253,9 @@ class MembershipTest {
         Path file = Files.writeString(directory.resolve(name + ".pem"), authority.newNode(new NodeName(new ClusterId(1, 2), role, name)));
         return new NodeTls(file, ca, Clock.system());
     }
+
+    @Test
+    void aLoneMemberDoesNotSayThatAnotherLeads() {
+        assertThatThrownBy(() -> get(first.raft().transferLeadership(Optional.empty()))).hasMessageContaining("no other member");
+    }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -66,6 +67,17 @@ class RaftGroupTest {
             diskGoesOn.complete(null);
         }
         Members.await("it catches up", () -> first.state().commands().contains("without it"));
+    }
+
+    @Test
+    void aLeaderThatHandsOverIsNotElectedAgain() throws Exception {
+        for (int turn = 0; turn < 8; turn++) {
+            Members.Member before = leader();
+
+            before.raft().transferLeadership(Optional.empty()).get(20, TimeUnit.SECONDS);
+
+            assertThat(leader()).isNotSameAs(before);
+        }
     }
 
     @Test
