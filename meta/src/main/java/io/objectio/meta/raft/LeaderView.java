@@ -375,7 +375,7 @@ final class LeaderView<R> {
         try {
             membership.resign(HAND_OVER).get(HAND_OVER.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            log.info("leadership was not handed over before the stop reason={}", String.valueOf(e.getMessage()));
+            log.info("leadership was not handed over before the stop reason={}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -117,8 +117,9 @@ public final class RaftMember<R> implements AutoCloseable {
      * Proves that this member still leads: a read of the state that begins when the future has ended sees everything that was acknowledged
      * before the call. Already complete in a group of one.
      */
-    public CompletableFuture<Void> barrier() {
-        RunningMember<R> now = running();
+    public CompletableFuture<Void> barrier() { return unlessClosed(this::barrier); }
+
+    private CompletableFuture<Void> barrier(RunningMember<R> now) {
         Optional<ProposalFailed> refusal = now.view().refusal();
         if (refusal.isPresent()) {
             return CompletableFuture.failedFuture(refusal.get());
@@ -128,7 +129,7 @@ public final class RaftMember<R> implements AutoCloseable {
 
     /** Who can say whether this member still leads; empty where it does not lead by its own account. */
     public Optional<Voters> voters() {
-        return running().view().voters(identity.orElseThrow(() -> new IllegalStateException("not started")));
+        return running.flatMap(now -> now.view().voters(identity.orElseThrow()));
     }
 
     /** The index up to which the log is committed, as far as it is known here. */
@@ -138,7 +139,13 @@ public final class RaftMember<R> implements AutoCloseable {
 
     /** Ends when the entry of that index is in the state. */
     public CompletableFuture<Void> whenApplied(long index) {
-        return running().machine().whenApplied(index);
+        return unlessClosed(now -> now.machine().whenApplied(index));
+    }
+
+    /** Reads are still being proven while a member closes. */
+    private CompletableFuture<Void> unlessClosed(Function<RunningMember<R>, CompletableFuture<Void>> call) {
+        return running.map(call).orElseGet(() -> CompletableFuture
+                .failedFuture(new ProposalFailed(ProposalFailed.Code.CLOSED, "the metadata member does not run", Optional.empty())));
     }
 
     /** May a read begin at once, without a barrier? Cheap; any thread. */

@@ -92,6 +92,8 @@ class RaftGroupTest {
         int index = members.indexOf(first);
         members.remove(first);
         first.close();
+        assertThat(refusal(first.raft().barrier())).isEqualTo(ProposalFailed.Code.CLOSED);
+        assertThat(refusal(first.raft().whenApplied(1))).isEqualTo(ProposalFailed.Code.CLOSED);
         Members.Member second = leader();
         put(second, "without ", 200);
 
