@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -75,13 +76,20 @@ class DisksInDisorderIT {
                 RepairFigures.awaitWhole(store, WHOLE_WITHIN);
             }
             gone.forEach(disk -> move(away(disk), disk));
+            gone.forEach(disk -> awaitState(store, disk, () -> "HEALTHY|SUSPECT"));
             RepairFigures.awaitWhole(store, WHOLE_WITHIN);
         }
     }
 
+    /** An index that was being written when its folder went has to be opened anew: then the disk is FAILED. */
     private static void awaitAway(StandaloneProcess store, Path disk) {
+        awaitState(store, disk, () -> store.text().contains("after=FAILED cause=index " + disk) ? "AWAY|FAILED" : "AWAY");
+    }
+
+    private static void awaitState(StandaloneProcess store, Path disk, Supplier<String> states) {
         await().atMost(WHOLE_WITHIN).pollInterval(Duration.ofMillis(250))
-                .until(() -> OperatorCli.run(store, "osd", "disk-status").out().lines().anyMatch(line -> line.matches(disk + " +AWAY .*")));
+                .untilAsserted(() -> assertThat(OperatorCli.run(store, "osd", "disk-status").out()).as(store::text)
+                        .containsPattern(disk + " +(" + states.get() + ") "));
     }
 
     private static Path away(Path disk) { return disk.resolveSibling(disk.getFileName() + ".gone"); }
