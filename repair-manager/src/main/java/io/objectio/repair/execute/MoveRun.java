@@ -199,7 +199,7 @@ final class MoveRun implements TaskRun {
         }
         for (BlobPlan.Target target : plan.targets()) {
             if (target.place().index() == index) {
-                return Optional.of(Placing.outcome(plan, index, made))
+                return Optional.of(ofTarget(plan, index, made))
                         .filter(outcome -> target.purpose() == Purpose.ADVANCE || !(outcome instanceof Outcome.Durable));
             }
         }
@@ -208,6 +208,15 @@ final class MoveRun implements TaskRun {
             return Optional.empty();
         }
         return plan.stuck().stream().filter(one -> one.index() == index).<Outcome>map(one -> new Outcome.NotNow(one.why())).findFirst();
+    }
+
+    /** A second target that the maker does not reach has its turn once the first shard is made. Where that cannot be, it would wait for ever. */
+    private static Outcome ofTarget(BlobPlan plan, int index, Map<ShardId, Rebuilding.Made> made) {
+        Outcome own = Placing.outcome(plan, index, made);
+        return own instanceof Outcome.NotNow
+                && Placing.outcome(plan, plan.firstTarget().index(), made) instanceof Outcome.Unrepairable first
+                        ? first
+                        : own;
     }
 
     /** What a drain or a rebalance moves was whole before. */

@@ -168,6 +168,19 @@ class HeldUpMoveTest {
         assertThat(cluster.lacking()).filteredOn(shard -> shard.index() == 2).containsExactly(new ShardId(PG, blob(1), 2));
     }
 
+    @Test
+    @DisplayName("R25: nor does one whose two targets are at the two ends of the cut")
+    void theCursorPassesALostBlobWhoseMakerDoesNotReachTheNewDisk() throws Exception {
+        cluster.lose(3, 7);
+        cluster.states.put(4, DiskState.AWAY);
+        cluster.cut.addAll(List.of("osd4", "osd1"));
+        neverWritten(1);
+
+        move();
+
+        assertThat(cluster.moved()).isTrue();
+    }
+
     private void neverWritten(int counter) {
         cluster.on(disk(1)).remove(new ShardId(PG, blob(counter), 0));
         cluster.blobs.get(blob(counter)).put(0, Optional.empty());
