@@ -83,7 +83,7 @@ final class Heartbeats {
         // Drain and undrain set these, whatever the disk has reported.
         boolean mayBeByOrder = row.state() == DiskState.DRAINING || row.state() == DiskState.HEALTHY;
         return Stream.ofNullable(heard.get(row.osd())).flatMap(one -> one.disks().stream())
-                .filter(report -> report.disk().equals(row.id()) && !report.errorText().equals(DiskReport.COMPARING)).map(DiskReport::state)
+                .filter(report -> report.disk().equals(row.id()) && !report.comparing()).map(DiskReport::state)
                 .anyMatch(state -> mayBeByOrder ? state.writable() || state == DiskState.FULL : state == row.state());
     }
 

@@ -110,7 +110,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.reads = new FreshReads(metaLog, config.readThreads(), Thread.ofPlatform().name("meta-read-", 0).daemon().factory(), faults);
         this.walks = new FreshReads(metaLog, config.readThreads(), LowPriority.threads("meta-walk-"), faults);
         this.work = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("meta-leader-work").daemon().factory());
-        this.orphans = new OrphanSweep(config.removal().orphansEvery(), door(), around.rpc(), desk::repairing,
+        this.orphans = new OrphanSweep(config.removal().orphansEvery(), door(), around.rpc(), desk::repairing, heartbeats::compared,
                 pass -> Thread.ofVirtual().name("meta-orphans").start(pass));
         replica.onApplied(this::stateChanged);
         this.group = new GroupAdmin(metaLog, config.faultSwitches(), around);
@@ -121,6 +121,9 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         return new OrphanSweep.Door() {
             @Override
             public <T> T view(Function<MetaReader, T> question) { return walks.view(question).join(); }
+
+            @Override
+            public ClusterMap map() { return view(cache::map); }
 
             @Override
             public MutationAnswer submit(Command command) { return metaLog.submit(command).join(); }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>A pass counts a disk through before it condemns anything on it. More shards of unknown blobs in a day than one percent of the disk, or 1 GiB where
  * that is more, are not believed: nothing goes, and an alarm says so until a pass finds less. A metadata service that lost its memory must not be able to
  * erase data. Copies of known blobs have no such cap: a disk that was FAILED may come back with all that was made anew meanwhile, and is looked
- * through as soon as nothing moves.
+ * through as soon as nothing moves. Nothing goes while any disk is being compared, as that one may lack the copy that the rows name.
  *
  * <p>Threads: {@link #tick} by any one; a pass runs on a thread of its own and blocks.
  */
@@ -60,6 +61,8 @@ final class OrphanSweep {
     interface Door {
         <T> T view(Function<MetaReader, T> question);
 
+        ClusterMap map();
+
         MutationAnswer submit(Command command);
 
         /** May that be done which only the day of the cap allows? */
@@ -70,24 +73,27 @@ final class OrphanSweep {
     private final Door door;
     private final Rpc rpc;
     private final Predicate<PgId> repairing;
+    private final Predicate<DiskRow> compared;
     private final Executor threads;
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile Map<DiskRow, String> alarms = Map.of();
     private long next = Long.MIN_VALUE;
     private boolean led;
     private final Set<DiskId> failed = new HashSet<>();
-    private final Set<DiskId> returned = new HashSet<>();
+    /** Disks that came back, or whose pass met a comparison. */
+    private final Set<DiskId> owed = ConcurrentHashMap.newKeySet();
 
-    /** threads: one for each pass, which blocks. */
-    OrphanSweep(Duration every, Door door, Rpc rpc, Predicate<PgId> repairing, Executor threads) {
+    /** compared: of a disk that is there, do the rows know what it lacks? threads: one for each pass, which blocks. */
+    OrphanSweep(Duration every, Door door, Rpc rpc, Predicate<PgId> repairing, Predicate<DiskRow> compared, Executor threads) {
         this.everyNanos = every.toNanos();
         this.door = door;
         this.rpc = rpc;
         this.repairing = repairing;
+        this.compared = compared;
         this.threads = threads;
     }
 
-    /** Begins a pass if this node leads and one is due, over all disks or those that came back. A new leader waits one whole interval. */
+    /** Begins a pass if this node leads and one is due, over all disks or those that are owed one. A new leader waits one whole interval. */
     void tick(boolean leads, ClusterMap map, long now) {
         if (leads && !led) {
             next = now + everyNanos;
@@ -97,14 +103,14 @@ final class OrphanSweep {
             if (disk.state() == DiskState.FAILED) {
                 failed.add(disk.id());
             } else if (map.readable(disk.id()) && failed.remove(disk.id())) {
-                returned.add(disk.id());
+                owed.add(disk.id());
             }
         }
         boolean due = now - next >= 0;
-        if (leads && (due || (!returned.isEmpty() && calm(map))) && running.compareAndSet(false, true)) {
+        if (leads && (due || (!owed.isEmpty() && calm(map))) && running.compareAndSet(false, true)) {
             next = due ? now + everyNanos : next;
-            Set<DiskId> some = Set.copyOf(returned);
-            returned.clear();
+            Set<DiskId> some = Set.copyOf(owed);
+            owed.clear();
             threads.execute(() -> {
                 try {
                     pass(disk -> due || some.contains(disk));
@@ -117,7 +123,11 @@ final class OrphanSweep {
         }
     }
 
-    private boolean calm(ClusterMap map) { return map.pgs().stream().noneMatch(pg -> RepairOrder.moving(pg) || repairing.test(pg.id())); }
+    private boolean calm(ClusterMap map) {
+        return allCompared(map) && map.pgs().stream().noneMatch(pg -> RepairOrder.moving(pg) || repairing.test(pg.id()));
+    }
+
+    private boolean allCompared(ClusterMap map) { return map.disks().stream().filter(disk -> map.there(disk.id())).allMatch(compared); }
 
     /** What was found and is not believed, for people. */
     Optional<String> alarm() {
@@ -129,7 +139,7 @@ final class OrphanSweep {
     void pass(Predicate<DiskId> wanted) {
         Map<DiskRow, String> found = new HashMap<>(alarms);
         found.keySet().removeIf(disk -> wanted.test(disk.id()));
-        ClusterMap map = door.view(MetaReader::map);
+        ClusterMap map = door.map();
         for (DiskRow disk : map.disks()) {
             Optional<String> address = map.osd(disk.osd()).map(OsdRow::address);
             if (wanted.test(disk.id()) && !stopped() && map.readable(disk.id()) && disk.state() != DiskState.FAILED
@@ -168,9 +178,15 @@ final class OrphanSweep {
 
     private boolean stopped() { return door.view(MetaReader::removalStopped).isPresent() || !door.timeCounts(); }
 
-    /** False if the state refuses, which holds to the cap too. */
+    /** False if they have to wait, or the state refuses, which holds to the cap too. */
     private boolean condemn(DiskRow disk, List<Command.Orphan> some, long cap) {
         for (int from = 0; from < some.size(); from += SHARDS_PER_COMMAND) {
+            // Asked here, as the count may be minutes old.
+            if (!allCompared(door.map())) {
+                log.info("orphans stay until all disks are compared osd={} path={}", disk.osd(), disk.path());
+                owed.add(disk.id());
+                return false;
+            }
             MutationAnswer answer = door.submit(new Command.CondemnOrphans(disk.id(), disk.incarnation(), cap,
                     some.subList(from, Math.min(some.size(), from + SHARDS_PER_COMMAND))));
             if (answer instanceof MutationAnswer.Refused(var error, var message)) {

@@ -2,6 +2,7 @@ package io.objectio.meta.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
@@ -30,6 +31,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Passes over the inventories, against a real state and OSDs that list what the test put there. */
 class OrphanSweepTest {
@@ -41,16 +44,20 @@ class OrphanSweepTest {
     private boolean timeCounts = true;
     private boolean listingFails;
     private boolean repairing;
+    private boolean comparing;
     private final OrphanSweep sweep = new OrphanSweep(Duration.ofHours(6), new OrphanSweep.Door() {
         @Override
         public <T> T view(Function<MetaReader, T> question) { return driver.reading(question); }
+
+        @Override
+        public ClusterMap map() { return view(MetaReader::map); }
 
         @Override
         public MutationAnswer submit(Command command) { return driver.lead(command); }
 
         @Override
         public boolean timeCounts() { return timeCounts; }
-    }, rpc(), _ -> repairing, Runnable::run);
+    }, rpc(), _ -> repairing, disk -> !(comparing && disk.id().equals(StateDriver.disk(1))), Runnable::run);
 
     @Test
     @DisplayName("R26: the space of uploads that never came to an end is given back, and no other")
@@ -129,6 +136,24 @@ class OrphanSweepTest {
         repairing = false;
         sweep.pass(_ -> true);
         assertThat(condemned(8)).containsExactly(copy);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @DisplayName("S30: a second copy outlives the comparison of the disk that is named for its shard, and goes if that disk has it")
+    void copiesWaitForComparisons(boolean lost) {
+        driver.put(bucket, "kept", 10);
+        ShardId copy = store(8, new ShardId(StateDriver.PG, blobOf("kept"), 0), 10);
+        comparing = true;
+        sweep.pass(_ -> true);
+        assertThat(condemned(8)).isEmpty();
+
+        if (lost) {
+            driver.submitWithout(new Mutation.ShardsLost(StateDriver.disk(1), StateDriver.LIFE, List.of(copy)));
+        }
+        comparing = false;
+        sweep.tick(true, driver.reading(MetaReader::map), 0);
+        assertThat(condemned(8)).isEqualTo(lost ? List.of() : List.of(copy));
     }
 
     /** It may bring back all that was made anew elsewhere, which is more than any cap. */

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record DiskReport(DiskId disk, String path, Incarnation incarnation, DiskState state, long capacityBytes, long usedBytes,
         long freeBytes, long shards, long errors, String errorText, Optional<DiskMount> mount, DiskPace pace) {
-    /** The errorText of a disk whose inventory is being compared: it may lack shards that meta has there. */
+    /** The errorText of a disk that is {@link #comparing}. Part of the protocol: the leader decides by it. */
     public static final String COMPARING = "comparing";
     /** The errorText of a disk that is not open because its OSD may not write there. */
     public static final String READ_ONLY = "read-only";
@@ -26,5 +26,10 @@ public record DiskReport(DiskId disk, String path, Incarnation incarnation, Disk
             long freeBytes, long shards, long errors, String errorText) {
         this(disk, path, incarnation, state, capacityBytes, usedBytes, freeBytes, shards, errors, errorText, Optional.empty(),
                 DiskPace.UNKNOWN);
+    }
+
+    /** Is its inventory being compared? Then it may lack shards that meta has there. */
+    public boolean comparing() {
+        return errorText.equals(COMPARING);
     }
 }
