@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -44,6 +47,7 @@ public final class StandaloneProcess implements AutoCloseable {
     private final List<String> output = Collections.synchronizedList(new ArrayList<>());
     private final CountDownLatch readyOrEnded = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final Map<String, CompletableFuture<Void>> expected = new ConcurrentHashMap<>();
     private volatile String endpoint = "";
 
     private StandaloneProcess(Path data, String moreFlags, String codec, List<String> arguments) throws IOException, InterruptedException {
@@ -146,6 +150,11 @@ public final class StandaloneProcess implements AutoCloseable {
         }
     }
 
+    /** Completes with the next line that has these words. */
+    public CompletableFuture<Void> says(String words) {
+        return expected.computeIfAbsent(words, _ -> new CompletableFuture<>());
+    }
+
     public long pid() { return process.pid(); }
 
     /** SIGSTOP: from here on it does and says nothing, as a machine without power. */
@@ -210,6 +219,7 @@ public final class StandaloneProcess implements AutoCloseable {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 output.add(line);
+                expected.keySet().stream().filter(line::contains).forEach(words -> expected.remove(words).complete(null));
                 if (line.startsWith("READY ")) {
                     endpoint = line.substring("READY ".length()).strip();
                     readyOrEnded.countDown();

@@ -123,8 +123,18 @@ final class RememberingLoad {
 
     /** Objects whose shards are large groups of the logs, more than their first segments hold: what follows goes into reserved ones. */
     void fillFirstSegments(S3Client client) throws Exception {
-        SideBySide.each(IntStream.range(0, FILLERS).mapToObj(i -> "filler" + versions.incrementAndGet()).toList(), key -> {
-            Content content = new Content(key, FILLER_BYTES);
+        put(client, Collections.nCopies(FILLERS, FILLER_BYTES));
+    }
+
+    /** So many objects, of all sizes. */
+    void fill(S3Client client, int count) throws Exception {
+        put(client, IntStream.range(0, count).mapToObj(i -> SIZES[i % SIZES.length]).toList());
+    }
+
+    private void put(S3Client client, List<Integer> sizes) throws Exception {
+        SideBySide.each(sizes, size -> {
+            String key = "filler" + versions.incrementAndGet();
+            Content content = new Content(key, size);
             client.putObject(request -> request.bucket(BUCKET).key(key), RequestBody.fromBytes(content.bytes()));
             possible.put(key, Set.of(Optional.of(content)));
         });
