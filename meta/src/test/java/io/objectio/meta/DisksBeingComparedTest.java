@@ -48,7 +48,7 @@ class DisksBeingComparedTest {
     void close() throws IOException { store.close(); }
 
     @Test
-    @DisplayName("S30: a move with nothing left to do ends when its target is compared, and not before")
+    @DisplayName("A move with nothing left to do ends when its target is compared, and not before")
     void aMoveWaits() throws Exception {
         heartbeat(Set.of(SPARE));
         store.submit(new Mutation.DiskChanged(slot().current(), LIFE, DiskState.FAILED, "a test"));
@@ -60,7 +60,7 @@ class DisksBeingComparedTest {
     }
 
     @Test
-    @DisplayName("S30: a copy that a disk brings back is condemned when the shard's own disk is compared, and not before")
+    @DisplayName("A copy that a disk brings back is condemned when the shard's own disk is compared, and not before")
     void theSweepWaits() throws Exception {
         ShardId copy = new ShardId(store.group().id(), store.putObject(store.createBucket(1, "photos"), "a", 2), 0);
         store.inventories.put(SPARE, List.of(copy));

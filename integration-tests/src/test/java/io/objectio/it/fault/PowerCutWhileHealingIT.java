@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * R15, R32: the power fails just when the metadata has begun to count on shards that repair has made. No client writes meanwhile, whose sync would
+ * R32: the power fails just when the metadata has begun to count on shards that repair has made. No client writes meanwhile, whose sync would
  * cover one that repair forgot.
  */
 @Tag("long")

@@ -145,6 +145,11 @@ final class BlobCatalog {
         return rows.get(Family.BLOBS, Keys.blob(pg, blob)).map(BlobRecord::of);
     }
 
+    /** Unless it is condemned: such a row only waits for its shards to be deleted, and nothing more is recorded of them. */
+    static Optional<BlobRecord> findKept(Rows rows, PgId pg, BlobId blob) {
+        return find(rows, pg, blob).filter(record -> record.life() != BlobRecord.Life.CONDEMNED);
+    }
+
     /** Exceptions of a blob, by index. */
     static List<ShardException> exceptions(Rows rows, PgId pg, BlobId blob) {
         byte[] prefix = Keys.blob(pg, blob);

@@ -123,8 +123,7 @@ final class CondemnedCatalog {
                     }
                 }
             }
-            boolean stays = (gone || first) && BlobCatalog.find(rows, shard.pg(), shard.blob())
-                    .filter(blob -> blob.life() != BlobRecord.Life.CONDEMNED).isPresent();
+            boolean stays = (gone || first) && BlobCatalog.findKept(rows, shard.pg(), shard.blob()).isPresent();
             if (stays) {
                 lost.add(shard);
             } else if (gone) {

@@ -33,7 +33,7 @@ final class DamagedCatalog {
         RowBatch rows = step.rows();
         for (DamagedShard one : command.found()) {
             ShardId shard = one.shard();
-            if (BlobCatalog.find(rows, shard.pg(), shard.blob()).filter(blob -> blob.life() != BlobRecord.Life.CONDEMNED).isPresent()) {
+            if (BlobCatalog.findKept(rows, shard.pg(), shard.blob()).isPresent()) {
                 rows.put(Family.TASKS, key(shard), RowFields.writer().optional(one.disk(), Fields::putDisk).text(one.problem()).toArray());
             }
         }
@@ -72,7 +72,7 @@ final class DamagedCatalog {
 
     private static Optional<DamagedBlob> blob(Rows rows, ClusterMap map, List<DamagedShard> listed) {
         BlobId blob = listed.getFirst().shard().blob();
-        return map.pg(listed.getFirst().shard().pg()).flatMap(pg -> BlobCatalog.find(rows, pg.id(), blob).map(record -> {
+        return map.pg(listed.getFirst().shard().pg()).flatMap(pg -> BlobCatalog.findKept(rows, pg.id(), blob).map(record -> {
             var exceptions = BlobCatalog.exceptions(rows, pg.id(), blob);
             Slots slots = Slots.of(pg, blob, exceptions);
             int gone = slots.gone(map, pg);

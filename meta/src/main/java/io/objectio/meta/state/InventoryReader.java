@@ -97,9 +97,7 @@ final class InventoryReader {
         }
     }
 
-    private boolean isKept(ShardId shard) {
-        return BlobCatalog.find(rows, shard.pg(), shard.blob()).filter(record -> record.life() != BlobRecord.Life.CONDEMNED).isPresent();
-    }
+    private boolean isKept(ShardId shard) { return BlobCatalog.findKept(rows, shard.pg(), shard.blob()).isPresent(); }
 
     /** Is the shard on the disk, by the rows? What has been brought to a slot's next disk is on the one before as well, which may get the slot back. */
     private boolean expected(PgRow pg, BlobId blob, List<ShardException> exceptions, int index) {

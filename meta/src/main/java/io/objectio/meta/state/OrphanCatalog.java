@@ -97,8 +97,7 @@ final class OrphanCatalog {
         if (CondemnedCatalog.marked(rows, shard, disk)) {
             return false;
         }
-        Optional<BlobRecord> blob = BlobCatalog.find(rows, shard.pg(), shard.blob());
-        if (blob.isPresent() && blob.get().life() != BlobRecord.Life.CONDEMNED) {
+        if (BlobCatalog.findKept(rows, shard.pg(), shard.blob()).isPresent()) {
             return !repairing.test(shard.pg()) && oneTooMany(rows, shard, disk);
         }
         SessionId session = shard.blob().session();

@@ -58,7 +58,7 @@ final class RepairCatalog {
     /** The named blobs as far as they are there and not condemned; empty if there is no such group. */
     Optional<RepairBlobs> named(PgId pg, List<BlobId> blobs) {
         return PlacementCatalog.pg(rows, pg).map(group -> new RepairBlobs(group,
-                blobs.stream().limit(MAX_BLOBS).flatMap(blob -> BlobCatalog.find(rows, pg, blob).filter(RepairCatalog::kept)
+                blobs.stream().limit(MAX_BLOBS).flatMap(blob -> BlobCatalog.findKept(rows, pg, blob)
                         .map(record -> blob(group, blob, record, true)).stream()).toList(),
                 Optional.empty(), false, LostCatalog.last(rows)));
     }
@@ -120,7 +120,7 @@ final class RepairCatalog {
                     return new RepairBlobs(group, page, last, true, LostCatalog.last(rows));
                 }
                 last = Optional.of(blob);
-                BlobCatalog.find(rows, group.id(), blob).filter(RepairCatalog::kept).map(record -> blob(group, blob, record, true))
+                BlobCatalog.findKept(rows, group.id(), blob).map(record -> blob(group, blob, record, true))
                         .filter(row -> gone(map, group, row) >= gone).ifPresent(page::add);
             }
         }

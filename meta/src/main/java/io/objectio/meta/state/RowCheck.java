@@ -49,8 +49,7 @@ final class RowCheck {
                     return new MetaReader.RowsChecked(problems, dangling, EXTENTS + HexFormat.of().formatHex(cursor.key()));
                 }
                 Extent extent = BlobCatalog.extent(cursor.key(), cursor.value());
-                if (BlobCatalog.find(rows, extent.pg(), extent.blob()).filter(record -> record.life() != BlobRecord.Life.CONDEMNED)
-                        .isEmpty()) {
+                if (BlobCatalog.findKept(rows, extent.pg(), extent.blob()).isEmpty()) {
                     dangling++;
                     problems.add("bytes " + extent.offset() + " to " + extent.end() + " of object instance "
                             + Fields.getInstance(KeyReader.at(cursor.key(), KeyReader.GROUP_BYTES)) + " are in blob " + extent.blob()

@@ -103,8 +103,7 @@ final class ShardPlacing {
     private static Optional<PgRow> believed(Rows rows, ShardPlaced command) throws Refusal {
         ShardId shard = command.shard();
         Optional<PgRow> found = PlacementCatalog.pg(rows, shard.pg()).filter(row -> shard.index() < row.slots().size());
-        Optional<BlobRecord> record = BlobCatalog.find(rows, shard.pg(), shard.blob())
-                .filter(blob -> blob.life() != BlobRecord.Life.CONDEMNED);
+        Optional<BlobRecord> record = BlobCatalog.findKept(rows, shard.pg(), shard.blob());
         if (found.isEmpty() || record.isEmpty() || !ShardJudge.durable(rows, command.disk(), command.incarnation())
                 || LostCatalog.lostSince(rows, shard, command.disk(), command.incarnation(), command.lossesSeen())) {
             return Optional.empty();
@@ -131,7 +130,7 @@ final class ShardPlacing {
             }
             for (ShardId shard : command.shards()) {
                 Optional<PgRow> pg = PlacementCatalog.pg(step.rows(), shard.pg()).filter(row -> shard.index() < row.slots().size());
-                if (pg.isPresent() && BlobCatalog.find(step.rows(), shard.pg(), shard.blob()).isPresent()) {
+                if (pg.isPresent() && BlobCatalog.findKept(step.rows(), shard.pg(), shard.blob()).isPresent()) {
                     lost(step, losses, pg.get(), shard, command);
                 }
             }

@@ -140,7 +140,7 @@ class OrphanSweepTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @DisplayName("S30: a second copy outlives the comparison of the disk that is named for its shard, and goes if that disk has it")
+    @DisplayName("A second copy outlives the comparison of the disk that is named for its shard, and goes if that disk has it")
     void copiesWaitForComparisons(boolean lost) {
         driver.put(bucket, "kept", 10);
         ShardId copy = store(8, new ShardId(StateDriver.PG, blobOf("kept"), 0), 10);

@@ -6,9 +6,11 @@ import static io.objectio.meta.state.StateDriver.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.Epoch;
+import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.command.Command;
 import io.objectio.protocol.meta.DiskMount;
@@ -19,10 +21,13 @@ import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse.InventoryCompared;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
+import io.objectio.protocol.meta.WrittenBlob;
 import io.objectio.protocol.meta.WrittenBody;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -100,6 +105,25 @@ class InventoryTest {
         } while (after.isPresent());
         assertThat(missing).containsExactlyElementsOf(all);
         assertThat(pages).isEqualTo(1203 / (Mutation.ShardsLost.MAX_SHARDS - 5) + 1);
+    }
+
+    @Test
+    @DisplayName("S25 for disks: wherever a page of the disk ends, each shard of each group is named once")
+    void comparesAcrossGroups() {
+        PgRow one = driver.reading(MetaReader::map).pgs().getFirst();
+        PgId next = new PgId(0, 1, 2);
+        driver.lead(new Command.CreatePgs(2, List.of(new PgRow(next, one.scheme(), one.epoch(), one.slots()))));
+        SortedSet<ShardId> all = new TreeSet<>();
+        for (int i = 0; i < 3; i++) {
+            WrittenBlob blob = StateDriver.blob(driver.nextBlob(), 100);
+            driver.put(bucket, "b" + i, "etag", driver.body(new WrittenBlob(next, blob.blob(), 100, 0, blob.shardCrcs(), blob.durable())));
+            all.addAll(List.of(put("a" + i), new ShardId(next, blob.blob(), 0)));
+        }
+        for (ShardId end : all) {
+            List<ShardId> missing = new ArrayList<>(compare(1, Optional.empty(), Optional.of(end)).missing());
+            missing.addAll(compare(1, Optional.of(end), Optional.empty()).missing());
+            assertThat(missing).as("at %s", end).containsExactlyElementsOf(all);
+        }
     }
 
     private DiskState state(int number) { return driver.reading(MetaReader::map).disk(disk(number)).orElseThrow().state(); }

@@ -196,6 +196,16 @@ class LostShardsTest {
         assertThat(exceptions()).isEmpty();
     }
 
+    @Test
+    void aLossBeforeItsCommitCountsAmongThoseOfOlderBlobs() {
+        BlobId newer = driver.nextBlob();
+        lost(disk(6));
+        driver.submitWithout(new Mutation.ShardsLost(disk(6), LIFE, List.of(new ShardId(PG, newer, 5))));
+        lost(disk(6));
+        driver.put(bucket, "a", "e", driver.body(blob(newer, 10)));
+        assertThat(exceptions()).containsExactly(MISSING);
+    }
+
     private boolean replaced(int from, int to) {
         return driver.submitWithout(
                 new Mutation.ShardReplaced(new ShardPlaced(shard, disk(to), LIFE, 0), disk(from))) instanceof MutationAnswer.Done;

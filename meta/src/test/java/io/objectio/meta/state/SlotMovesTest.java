@@ -2,7 +2,6 @@ package io.objectio.meta.state;
 
 import static io.objectio.meta.state.StateDriver.LIFE;
 import static io.objectio.meta.state.StateDriver.PG;
-import static io.objectio.meta.state.StateDriver.blob;
 import static io.objectio.meta.state.StateDriver.disk;
 import static io.objectio.meta.state.StateDriver.report;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,21 +11,16 @@ import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
-import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.command.Command;
-import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
-import io.objectio.protocol.meta.MetaResponse.Elsewhere;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
 import io.objectio.protocol.meta.Mutation;
-import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.MutationAnswer.Done;
-import io.objectio.protocol.meta.WrittenBlob;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,17 +30,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The moves of a slot and what they say of blobs; slot 0 of the group is on disk 1, disks 7 and 8 are free. */
-class SlotMovesTest {
-    private static final DiskId A = disk(1);
-    private static final DiskId B = disk(7);
-    private static final DiskId C = disk(8);
-
-    private final StateDriver driver = new StateDriver();
-    private final BucketId bucket = driver.createBucket("photos");
-    private final BlobId first = put("first");
-    private final BlobId second = put("second");
-
+/** The moves of a slot and what they say of blobs. */
+class SlotMovesTest extends SlotFixture {
     @Test
     void movesASlotBlobByBlobAndKeepsTheCountsExactOnTheWay() {
         fail(1);
@@ -385,74 +370,4 @@ class SlotMovesTest {
         end();
         assertThat(driver.reading(MetaReader::mapEpoch)).isGreaterThan(begun);
     }
-
-    /** The shard is lost, made on that disk, and brought home. */
-    private void condemnCopy(ShardId shard, DiskId disk) {
-        driver.submitWithout(new Mutation.ShardsLost(A, LIFE, List.of(shard)));
-        driver.submitWithout(new Mutation.ShardPlaced(shard, disk, LIFE, losses()));
-        driver.submitWithout(new Mutation.ShardPlaced(shard, A, LIFE, losses()));
-    }
-
-    private BlobId put(String key) { return put(key, A); }
-
-    /** With shard 0 on that disk. */
-    private BlobId put(String key, DiskId disk) {
-        driver.nextBlob();
-        BlobId id = driver.nextBlob();
-        driver.put(bucket, key, "e", driver.body(written(id, disk)));
-        return id;
-    }
-
-    private static WrittenBlob written(BlobId id, DiskId disk) {
-        WrittenBlob home = blob(id, 10);
-        List<WrittenBlob.Place> places = new ArrayList<>(home.durable());
-        places.set(0, new WrittenBlob.Place(0, disk, LIFE));
-        return new WrittenBlob(PG, id, 10, home.plainCrc(), home.shardCrcs(), places);
-    }
-
-    private BlobId blobOf(String key) { return ((MetaResponse.ObjectFound) driver.lookup(bucket, key)).blobs().getFirst().blob(); }
-
-    private List<ShardException> exceptions(String key) {
-        return ((MetaResponse.ObjectFound) driver.lookup(bucket, key)).blobs().getFirst().exceptions();
-    }
-
-    private static ShardException elsewhere(DiskId disk) { return new ShardException(0, Optional.of(new Elsewhere(disk, LIFE))); }
-
-    private void fail(int number) { driver.submitWithout(new Mutation.DiskChanged(disk(number), LIFE, DiskState.FAILED, "EIO")); }
-
-    private PgRow pg() { return driver.reading(MetaReader::map).pg(PG).orElseThrow(); }
-
-    private Slot slot() { return pg().slots().getFirst(); }
-
-    private void begin(DiskId to) { driver.lead(new Command.BeginMove(PG, 0, slot().current(), to, pg().epoch())); }
-
-    private void end() { driver.lead(new Command.EndMove(PG, 0, slot().current(), slot().previous().orElseThrow(), pg().epoch())); }
-
-    private void cancel() { driver.lead(new Command.CancelMove(PG, 0, slot().current(), slot().previous().orElseThrow(), pg().epoch())); }
-
-    private MutationAnswer advance(Optional<BlobId> from, BlobId to, BlobId... placed) {
-        return driver.submitWithout(new Mutation.SlotAdvanced(PG, 0, pg().epoch(), B, LIFE, from, to, List.of(placed), losses()));
-    }
-
-    private MutationAnswer advanced(Epoch epoch, DiskId target, Optional<BlobId> from, BlobId to) {
-        return driver.submitWithout(new Mutation.SlotAdvanced(PG, 0, epoch, target, LIFE, from, to, List.of(to), losses()));
-    }
-
-    private static void assertStale(MutationAnswer answer) {
-        assertThat(answer).isInstanceOfSatisfying(MutationAnswer.Refused.class,
-                refused -> assertThat(refused.error()).isEqualTo(MetaError.STALE));
-    }
-
-    private List<Long> missing() {
-        assertThat(driver.reading(MetaReader::counts)).isEqualTo(driver.reading(MetaReader::recount));
-        assertThat(driver.reading(MetaReader::lossesHold)).isTrue();
-        return driver.reading(MetaReader::counts).missing();
-    }
-
-    private List<BlobId> condemned(int disk) {
-        return ((MetaResponse.CondemnedAre) driver.ask(new MetaRequest.GetCondemned(disk(disk), 100))).shards().stream()
-                .map(ShardId::blob).toList();
-    }
-
-    private long losses() { return driver.reading(MetaReader::lossesSeen); }
 }
