@@ -35,7 +35,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,33 +93,42 @@ final class CheckRun implements TaskRun {
         Map<BlobId, CheckedBlob> asked = new HashMap<>();
         doubted.forEach(blob -> asked.put(blob.blob(), blob));
         Map<ShardId, Seen> seen = look(map, planner, rows, asked);
+        Set<ShardId> bad = new HashSet<>();
+        seen.forEach((shard, what) -> {
+            if (what.state() == State.ABSENT || what.state() == State.DAMAGED) {
+                bad.add(shard);
+            }
+        });
         List<BlobPlan> plans = new ArrayList<>();
         for (RepairBlob blob : rows.blobs()) {
-            Set<Integer> bad = new HashSet<>();
-            seen.forEach((shard, what) -> {
-                if (shard.blob().equals(blob.row().blob()) && (what.state() == State.ABSENT || what.state() == State.DAMAGED)) {
-                    bad.add(shard.index());
-                }
-            });
+            Set<Integer> indexes = bad.stream().filter(shard -> shard.blob().equals(blob.row().blob())).map(ShardId::index)
+                    .collect(Collectors.toSet());
             CheckedBlob wanted = asked.get(blob.row().blob());
             plans.add(task.ofFindings() || wanted == null
-                    ? planner.plan(blob, bad, false)
-                    : planner.planAhead(blob, bad, Set.copyOf(wanted.indexes())));
+                    ? planner.plan(blob, indexes, false)
+                    : planner.planAhead(blob, indexes, Set.copyOf(wanted.indexes())));
         }
         Map<ShardId, Rebuilding.Made> made = rebuilding.run(plans, rows.group().scheme(), task.spares() <= 0);
         Set<ShardId> placed = Placing.tell(tools.meta(), map, plans, made, rows);
         // Not of those that failed: the checks of two damaged shards would call for each other for ever.
-        Placing.reportDamaged(tools.meta(), made.values().stream().filter(one -> one.outcome() instanceof Outcome.Durable).toList());
+        bad.addAll(Placing.reportDamaged(tools.meta(),
+                made.values().stream().filter(one -> one.outcome() instanceof Outcome.Durable).toList()));
         for (BlobPlan plan : plans) {
             Optional.ofNullable(asked.get(plan.blob().row().blob())).ifPresent(blob -> tell(plan, blob, seen, made, placed));
-            if (madeWhole(map, planner, plan, made, placed)) {
-                tools.figures().whole(plan.blob().owners());
-            }
         }
-        lost(map, plans, seen, made);
+        Set<ShardId> mended = mendedInPlace(plans, made);
+        Set<ShardId> good = Stream.concat(placed.stream(), mended.stream()).collect(Collectors.toSet());
+        new Completed(map, rows.group(), bad, good).count(plans, tools.figures());
+        lost(map, seen, mended);
         if (!task.ofFindings()) {
             tools.meta().report(unmended(seen));
         }
+    }
+
+    private static Set<ShardId> mendedInPlace(List<BlobPlan> plans, Map<ShardId, Rebuilding.Made> made) {
+        return plans.stream().flatMap(plan -> plan.targets().stream().filter(target -> target.purpose() == Purpose.MEND)
+                .map(target -> target.place().index()).filter(index -> Placing.outcome(plan, index, made) instanceof Outcome.Durable)
+                .map(plan::shard)).collect(Collectors.toSet());
     }
 
     /** Damage that a later try may mend, and that nobody would remember. */
@@ -132,27 +141,6 @@ final class CheckRun implements TaskRun {
             }
         }
         return findings;
-    }
-
-    /** Did it lack a shard, and is it known to lack none now? A shard that only went home was not lacking. */
-    private static boolean madeWhole(ClusterMap map, RepairPlanner planner, BlobPlan plan, Map<ShardId, Rebuilding.Made> made,
-            Set<ShardId> placed) {
-        MetaResponse.BlobRow row = plan.blob().row();
-        Set<Integer> lacking = IntStream.range(0, row.shardCrcs().size()).boxed()
-                .filter(index -> planner.place(plan.blob(), index).filter(map::there).isEmpty())
-                .collect(Collectors.toCollection(HashSet::new));
-        boolean mended = false;
-        for (BlobPlan.Target target : plan.targets()) {
-            ShardId shard = new ShardId(row.pg(), row.blob(), target.place().index());
-            Rebuilding.Made one = made.get(shard);
-            boolean inPlace = target.purpose() == Purpose.MEND;
-            if (one == null || !one.damaged().stream().map(Finding::shard).allMatch(placed::contains)
-                    || !(inPlace ? one.outcome() instanceof Outcome.Durable : placed.contains(shard))) {
-                return false;
-            }
-            mended |= lacking.remove(shard.index()) || target.purpose() != Purpose.PLACE;
-        }
-        return mended && lacking.isEmpty() && plan.stuck().isEmpty();
     }
 
     private Map<ShardId, Seen> look(ClusterMap map, RepairPlanner planner, MetaResponse.RepairBlobs rows, Map<BlobId, CheckedBlob> asked)
@@ -274,18 +262,13 @@ final class CheckRun implements TaskRun {
     }
 
     /** What its own disk does not have and nobody can make: meta has to know, so that it is counted. */
-    private void lost(ClusterMap map, List<BlobPlan> plans, Map<ShardId, Seen> seen, Map<ShardId, Rebuilding.Made> made)
-            throws OutOfReachException, InterruptedException {
+    private void lost(ClusterMap map, Map<ShardId, Seen> seen, Set<ShardId> mended) throws OutOfReachException, InterruptedException {
         Map<DiskId, List<ShardId>> lost = new LinkedHashMap<>();
-        for (BlobPlan plan : plans) {
-            seen.forEach((shard, what) -> {
-                boolean mended = plan.targets().stream().anyMatch(target -> target.place().index() == shard.index()
-                        && target.purpose() == Purpose.MEND && Placing.outcome(plan, shard.index(), made) instanceof Outcome.Durable);
-                if (shard.blob().equals(plan.blob().row().blob()) && what.state() == State.ABSENT && !mended) {
-                    what.disk().ifPresent(disk -> lost.computeIfAbsent(disk, _ -> new ArrayList<>()).add(shard));
-                }
-            });
-        }
+        seen.forEach((shard, what) -> {
+            if (what.state() == State.ABSENT && !mended.contains(shard)) {
+                what.disk().ifPresent(disk -> lost.computeIfAbsent(disk, _ -> new ArrayList<>()).add(shard));
+            }
+        });
         List<Mutation> mutations = new ArrayList<>();
         lost.forEach((disk, shards) -> map.disk(disk).ifPresent(row -> {
             for (int from = 0; from < shards.size(); from += Mutation.ShardsLost.MAX_SHARDS) {

@@ -37,7 +37,6 @@ final class ExceptionsRun implements TaskRun {
     private String cause = "";
     private boolean wholeGroup;
     private int told;
-    private int mended;
 
     /** places: where an earlier turn stopped; shared by all turns of a worker. */
     ExceptionsRun(RepairTask.Exceptions task, Tools tools, ConcurrentMap<String, BlobId> places) {
@@ -67,9 +66,9 @@ final class ExceptionsRun implements TaskRun {
         if (!more) {
             places.remove(name);
         }
-        if (told + mended > 0 || !cause.isEmpty()) {
+        if (told > 0 || !cause.isEmpty()) {
             log.info("repair task exceptions pg={} spares={} shards={} millis={} state={} cause=\"{}\"", task.pg(), task.spares(),
-                    told + mended, (tools.ticker().nanos() - from) / 1_000_000, more ? "AGAIN" : "FINISHED", cause);
+                    told, (tools.ticker().nanos() - from) / 1_000_000, more ? "AGAIN" : "FINISHED", cause);
         }
         if (rebuilding.recalled()) {
             return Result.recalled(List.of());
@@ -116,34 +115,25 @@ final class ExceptionsRun implements TaskRun {
             throws OutOfReachException, InterruptedException {
         Map<ShardId, Rebuilding.Made> made = rebuilding.run(plans, page.group().scheme(), task.spares() <= 0);
         Set<ShardId> taken = Placing.tell(tools.meta(), map, plans, made, page);
-        Placing.reportDamaged(tools.meta(), made.values());
+        Set<ShardId> damaged = Placing.reportDamaged(tools.meta(), made.values());
+        new Completed(map, page.group(), damaged, taken).count(plans, tools.figures());
         told += taken.size();
         for (BlobPlan plan : plans) {
             plan.stuck().forEach(stuck -> cause = stuck.why());
-            boolean whole = plan.stuck().isEmpty() && !plan.targets().isEmpty();
             for (BlobPlan.Target target : plan.targets()) {
                 switch (Placing.outcome(plan, target.place().index(), made)) {
                     case Outcome.Durable() -> {
-                        mended += target.purpose() == BlobPlan.Purpose.MEND ? 1 : 0;
                         if (target.purpose() == BlobPlan.Purpose.PLACE
-                                && !taken.contains(new ShardId(plan.blob().row().pg(), plan.blob().row().blob(), target.place().index()))) {
+                                && !taken.contains(plan.shard(target.place().index()))) {
                             cause = "older copies are deleted from the disk first";
-                            whole = false;
                         }
                     }
                     case Outcome.Unrepairable(var why, var _) -> {
                         cause = why;
-                        whole = false;
                         tools.figures().unrepairable();
                     }
-                    case Outcome.NotNow(var why) -> {
-                        cause = why;
-                        whole = false;
-                    }
+                    case Outcome.NotNow(var why) -> cause = why;
                 }
-            }
-            if (whole && task.gone() > 0) {
-                tools.figures().whole(plan.blob().owners());
             }
             remember(plan, made);
         }

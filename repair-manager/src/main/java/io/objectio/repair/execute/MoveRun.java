@@ -128,13 +128,12 @@ final class MoveRun implements TaskRun {
             BlobId last)
             throws OutOfReachException, InterruptedException {
         PgRow group = page.group();
-        Set<ShardId> elsewhere = Placing.tell(tools.meta(), map, plans, made, page);
-        rebuilt += elsewhere.size();
-        Placing.reportDamaged(tools.meta(), made.values());
+        Set<ShardId> told = new HashSet<>(Placing.tell(tools.meta(), map, plans, made, page));
+        rebuilt += told.size();
+        Set<ShardId> damaged = Placing.reportDamaged(tools.meta(), made.values());
         HoldUps holdUps = new HoldUps(tools, map, group, made);
         holdUps.lookForBadSectors(task.lease());
         boolean advanced = false;
-        Set<BlobId> told = new HashSet<>(elsewhere.stream().map(ShardId::blob).toList());
         List<Integer> due = served(group).stream().filter(index -> !group.slots().get(index).settled(last)).toList();
         for (int index : due) {
             advanced |= advance(map, page, index, steps(group, index, plans, made, holdUps), last, told);
@@ -142,8 +141,7 @@ final class MoveRun implements TaskRun {
         if (!advanced && due.size() < served(group).size()) {
             leftBehind.addAll(due);
         }
-        plans.stream().filter(plan -> told.contains(plan.blob().row().blob()) && lacked(map, group, plan) && whole(plan, made))
-                .forEach(plan -> tools.figures().whole(plan.blob().owners()));
+        new Completed(map, group, damaged, told).count(plans, tools.figures());
         return advanced ? Turn.AGAIN : Turn.STUCK;
     }
 
@@ -157,7 +155,7 @@ final class MoveRun implements TaskRun {
     }
 
     private boolean advance(ClusterMap map, MetaResponse.RepairBlobs page, int index, List<SlotAdvance.Step> steps, BlobId last,
-            Set<BlobId> told)
+            Set<ShardId> told)
             throws OutOfReachException, InterruptedException {
         PgRow group = page.group();
         Slot slot = group.slots().get(index);
@@ -177,7 +175,7 @@ final class MoveRun implements TaskRun {
             log.debug("advance refused pg={} slot={} error={} message={}", group.id(), index, error, message);
             return false;
         }
-        told.addAll(placed);
+        placed.forEach(blob -> told.add(new ShardId(group.id(), blob, index)));
         return true;
     }
 
@@ -217,24 +215,5 @@ final class MoveRun implements TaskRun {
                 && Placing.outcome(plan, plan.firstTarget().index(), made) instanceof Outcome.Unrepairable first
                         ? first
                         : own;
-    }
-
-    /** What a drain or a rebalance moves was whole before. */
-    private static boolean lacked(ClusterMap map, PgRow group, BlobPlan plan) {
-        for (BlobPlan.Target target : plan.targets()) {
-            if (RepairPlanner.place(group, plan.blob(), target.place().index()).filter(map::there).isEmpty()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean whole(BlobPlan plan, Map<ShardId, Rebuilding.Made> made) {
-        for (BlobPlan.Target target : plan.targets()) {
-            if (!(Placing.outcome(plan, target.place().index(), made) instanceof Outcome.Durable)) {
-                return false;
-            }
-        }
-        return plan.stuck().isEmpty();
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,7 @@ final class Placing {
     private Placing() {}
 
     static Outcome outcome(BlobPlan plan, int index, Map<ShardId, Rebuilding.Made> made) {
-        Rebuilding.Made one = made.get(new ShardId(plan.blob().row().pg(), plan.blob().row().blob(), index));
+        Rebuilding.Made one = made.get(plan.shard(index));
         return one == null ? new Outcome.NotNow("it was not asked for") : one.outcome();
     }
 
@@ -69,15 +70,17 @@ final class Placing {
         return taken;
     }
 
-    static void reportDamaged(MetaDoor meta, Collection<Rebuilding.Made> made) throws OutOfReachException, InterruptedException {
+    /** Returns them. */
+    static Set<ShardId> reportDamaged(MetaDoor meta, Collection<Rebuilding.Made> made) throws OutOfReachException, InterruptedException {
         Set<Finding> damaged = new LinkedHashSet<>();
         made.forEach(one -> damaged.addAll(one.damaged()));
         meta.report(List.copyOf(damaged));
+        return damaged.stream().map(Finding::shard).collect(Collectors.toUnmodifiableSet());
     }
 
     private static Optional<Mutation.ShardPlaced> placed(ClusterMap map, BlobPlan plan, BlobPlan.Target target, long lossesSeen) {
         return map.disk(target.place().disk()).map(DiskRow::incarnation).map(life -> new Mutation.ShardPlaced(
-                new ShardId(plan.blob().row().pg(), plan.blob().row().blob(), target.place().index()), target.place().disk(), life,
+                plan.shard(target.place().index()), target.place().disk(), life,
                 lossesSeen));
     }
 }

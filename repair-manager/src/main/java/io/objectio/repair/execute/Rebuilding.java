@@ -238,7 +238,7 @@ final class Rebuilding {
 
     private static void all(Batch batch, Outcome outcome, Map<ShardId, Made> made) {
         batch.plans().forEach(
-                plan -> plan.targets().forEach(target -> made.put(key(plan, target.place().index()), new Made(outcome))));
+                plan -> plan.targets().forEach(target -> made.put(plan.shard(target.place().index()), new Made(outcome))));
     }
 
     private void taken(BlobPlan plan, RebuildResult result, Place maker, CodingScheme scheme, Map<ShardId, Made> made) {
@@ -270,7 +270,7 @@ final class Rebuilding {
                 }
                 detours.failed(place, maker);
             }
-            made.put(key(plan, place.index()), one);
+            made.put(plan.shard(place.index()), one);
         }
         if (Placing.outcome(plan, plan.firstTarget().index(), made) instanceof Outcome.Unrepairable && !silent(result.faults()).isEmpty()) {
             detours.failed(plan.firstTarget(), maker);
@@ -301,8 +301,6 @@ final class Rebuilding {
         }
         return damaged;
     }
-
-    private static ShardId key(BlobPlan plan, int index) { return new ShardId(plan.blob().row().pg(), plan.blob().row().blob(), index); }
 
     private static boolean targetsFault(Reason reason) {
         return switch (reason) {

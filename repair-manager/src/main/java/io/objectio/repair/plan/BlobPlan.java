@@ -1,6 +1,7 @@
 package io.objectio.repair.plan;
 
 import io.objectio.common.id.CodingScheme;
+import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.MetaResponse.BlobRow;
 import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.osd.RebuildBlob;
@@ -41,6 +42,8 @@ public record BlobPlan(RepairBlob blob, List<Place> sources, boolean away, List<
 
     /** A shard that has to wait. */
     public record Stuck(int index, String why) {}
+
+    public ShardId shard(int index) { return new ShardId(blob.row().pg(), blob.row().blob(), index); }
 
     /** Its OSD makes all the shards, as a rule. Only where there are targets. */
     public Place firstTarget() {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
+import io.objectio.protocol.osd.OsdRequest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,5 +87,20 @@ class CheckRunTest {
         cluster.blobs.get(blob(1)).put(0, Optional.of(disk(7)));
         cluster.refusing.add(1);
         assertThat(checkTheFirstShard(1).disk()).hasValue(disk(7));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @DisplayName("R9: a shard that nobody could look at is neither good nor lost, and its check waits")
+    void whatCannotBeLookedAtWaits(boolean away) throws Exception {
+        cluster.rot(1);
+        cluster.states.put(1, away ? DiskState.AWAY : DiskState.HEALTHY);
+        cluster.down = OsdRequest.VerifyShards.class::isInstance;
+        var task = new RepairTask.Check(1, 1, List.of(new RepairTask.CheckedBlob(PG, blob(1), List.of(0))));
+        TaskRun.Result result = new CheckRun(task, tools).run();
+        assertThat(result.progress()).isFalse();
+        assertThat(result.cause()).startsWith(away ? "its disk is away" : "its OSD did not answer");
+        assertThat(result.shards()).singleElement().matches(shard -> !shard.good() && !shard.lasting());
+        assertThat(cluster.place(blob(1), 0)).hasValue(disk(1));
     }
 }
