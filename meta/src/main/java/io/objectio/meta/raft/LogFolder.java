@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * <p>Two things are mended. Bad bytes at the very end of the open segment, with no whole entry behind them and nothing at or above the
  * guard's mark lost, are an append that was never synced and so never acknowledged; they are cut away. And a vote file of an older term, after a
  * stop that was not clean, is renewed. Everything else refuses the start.
+ *
+ * <p>Ratis counts whatever it finds as synced, though a process that was killed may have left it in the page cache alone. So that is synced here.
  */
 final class LogFolder {
     private static final Logger log = LoggerFactory.getLogger(LogFolder.class);
@@ -67,6 +69,7 @@ final class LogFolder {
         LogPosition atGuard = LogPosition.NONE;
         List<Segment> segments = segments(current);
         Optional<SegmentScan> torn = Optional.empty();
+        Optional<SegmentScan> open = Optional.empty();
         for (int i = 0; i < segments.size(); i++) {
             Segment segment = segments.get(i);
             if (segment.end().isEmpty() && i < segments.size() - 1) {
@@ -80,6 +83,7 @@ final class LogFolder {
             SegmentScan scan = SegmentScan.read(segment.file());
             checkOrder(segment, scan, last);
             torn = tornOrRefuse(segment, scan) ? Optional.of(scan) : torn;
+            open = Optional.of(scan).filter(_ -> segment.end().isEmpty() && scan.headerWhole());
             for (LogPosition position : scan.positions()) {
                 first = first.index() < 0 ? position : first;
                 last = position;
@@ -95,6 +99,10 @@ final class LogFolder {
         }
         if (torn.isPresent()) {
             cut(torn.get());
+        }
+        if (open.isPresent() && !guard.clean()) {
+            open.get().makeDurable(guard.flushed());
+            StableFiles.syncDirectory(current);
         }
         return summary;
     }

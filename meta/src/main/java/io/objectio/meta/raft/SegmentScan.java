@@ -1,6 +1,7 @@
 package io.objectio.meta.raft;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -64,14 +65,39 @@ record SegmentScan(Path file, List<LogPosition> positions, long goodBytes, boole
         List<LogEntryProto> entries = new ArrayList<>(scan.positions().size());
         int at = HEADER.length;
         for (LogPosition position : scan.positions()) {
-            Frame frame = frameAt(frames, at);
-            if (!frame.position().equals(Optional.of(position))) {
-                throw new IOException(file + " changed while it was read");
-            }
+            Frame frame = scan.again(frames, at, position);
             entries.add(LogEntryProto.parseFrom(frames.slice(frame.start(), frame.end() - CRC_BYTES - frame.start())));
             at = frame.end();
         }
         return entries;
+    }
+
+    /**
+     * Puts the good entries of a whole scan on stable storage. Those behind the one that is known to be synced are written again first: after a
+     * sync that failed, Linux takes their pages for clean, and the next sync would pass them over.
+     */
+    void makeDurable(LogPosition synced) throws IOException {
+        try (RandomAccessFile segment = new RandomAccessFile(file.toFile(), "rw")) {
+            byte[] bytes = new byte[Math.toIntExact(goodBytes)];
+            segment.readFully(bytes);
+            int from = 0;
+            int at = HEADER.length;
+            for (LogPosition position : positions) {
+                at = again(ByteBuffer.wrap(bytes), at, position).end();
+                from = position.equals(synced) ? at : from;
+            }
+            segment.seek(from);
+            segment.write(bytes, from, bytes.length - from);
+            segment.getFD().sync();
+        }
+    }
+
+    private Frame again(ByteBuffer frames, int at, LogPosition position) throws IOException {
+        Frame frame = frameAt(frames, at);
+        if (!frame.position().equals(Optional.of(position))) {
+            throw new IOException(file + " changed while it was read");
+        }
+        return frame;
     }
 
     private static SegmentScan scan(Path file, ByteBuffer bytes, int from) {
