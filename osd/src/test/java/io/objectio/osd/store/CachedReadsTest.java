@@ -135,6 +135,7 @@ class CachedReadsTest {
 
     @Test
     void isAnsweredAtOnceForASecondAndThenItsFileIsLookedForAgain() throws IOException {
+        assumeThat(Files.getFileStore(folder).type()).as("a file system with RWF_NOWAIT").isNotEqualTo("tmpfs");
         Files.delete(file());
         CompletableFuture<ShardRead> read = store.read(SHARD, CELL, CELL);
         assertThat(read).isCompleted();
