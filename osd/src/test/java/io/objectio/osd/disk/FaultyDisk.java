@@ -115,6 +115,11 @@ public final class FaultyDisk implements DiskIo {
     /** After a power cut, or instead of one: handles are dead, and unsynced things are lost as told, by a seed. */
     public synchronized void powerOn(Loss loss, long seed) {
         root.settle(loss, new Random(seed));
+        onlyKilled();
+    }
+
+    /** The cut was of the process alone: handles are dead, and unsynced things can be read and are still not durable. */
+    public synchronized void onlyKilled() {
         faults.powerOn();
         generation++;
         handles.clear();

@@ -186,14 +186,7 @@ class LogCrashTest {
                         harness.disk.skipFileSyncs();
                     }
                     Told told = new Told();
-                    harness.disk.cutPowerAt(at);
-                    try {
-                        harness.open();
-                        script(harness, told);
-                    } catch (DiskIoException e) {
-                        assertThat(harness.disk.powerIsCut()).as(when + ": " + e).isTrue();
-                    }
-                    reached |= harness.disk.powerIsCut();
+                    reached |= scriptUntil(at, harness, told, when);
                     harness.disk.powerOn(loss, seed * 31L + at);
                     harness.indexes.crash(seed * 17L + at);
                     recoverTwice(harness.copy(8), told, when, seed + at);
@@ -209,12 +202,7 @@ class LogCrashTest {
 
     /** Recovery itself is cut once, and then must give the same state each time (R4). */
     private static void recoverTwice(LogHarness harness, Told told, String when, long seed) throws Exception {
-        harness.disk.cutPowerAt(1 + seed % 5);
-        try {
-            harness.open();
-        } catch (DiskIoException e) {
-            assertThat(harness.disk.powerIsCut()).isTrue();
-        }
+        opensBefore(1 + seed % 5, harness);
         harness.disk.powerOn(seed % 2 == 0 ? Loss.LOST : Loss.REORDERED, seed);
         harness.indexes.crash(seed);
         LogReplay.Result result = harness.open();
@@ -234,6 +222,56 @@ class LogCrashTest {
     @Test
     @DisplayName("R3 R4 R28 R32 R34: power cut at every write and sync, unsynced bytes kept, lost, torn and reordered")
     void powerCutAtEveryChangeKeepsWhatWasAcknowledged() throws Exception { assertThat(crashEverywhere(false, 4)).isGreaterThan(300); }
+
+    @Test
+    @DisplayName("R32: a kill at every change, then a power cut at every change of the next start, or behind it")
+    void whatAStartFindsInTheCacheIsDurableBeforeItCounts() throws Exception {
+        LogHarness base = LogHarness.fresh();
+        boolean killed = true;
+        for (int kill = 1; killed; kill++) {
+            boolean started = false;
+            for (int cut = 1; !started; cut++) {
+                String when = "killed at change " + kill + ", power cut at " + cut;
+                LogHarness harness = base.copy(7);
+                Told told = new Told();
+                killed = scriptUntil(kill, harness, told, when);
+                harness.disk.onlyKilled();
+                harness.indexes.crash(kill);
+                started = opensBefore(cut, harness);
+                Map<ShardId, IndexEntry> served = started ? harness.digest() : Map.of();
+                harness.disk.powerOn(Loss.LOST, cut);
+                harness.indexes.crash(kill * 31L + cut);
+                assertThat(harness.open().damage()).as(when).isEmpty();
+                assertKept(harness, told, when);
+                assertThat(harness.digest()).as(when).containsAllEntriesOf(served);
+                for (ShardId shard : harness.digest().keySet()) {
+                    assertThat(harness.read(shard.blob().counter())).as("%s: %s is in the index", when, shard).isPresent();
+                }
+            }
+        }
+    }
+
+    /** Whether that change was reached. */
+    private static boolean scriptUntil(int change, LogHarness harness, Told told, String when) throws IndexException {
+        harness.disk.cutPowerAt(change);
+        try {
+            harness.open();
+            script(harness, told);
+        } catch (DiskIoException e) {
+            assertThat(harness.disk.powerIsCut()).as(when + ": " + e).isTrue();
+        }
+        return harness.disk.powerIsCut();
+    }
+
+    private static boolean opensBefore(long cut, LogHarness harness) throws IndexException {
+        harness.disk.cutPowerAt(cut);
+        try {
+            harness.open();
+        } catch (DiskIoException e) {
+            assertThat(harness.disk.powerIsCut()).as("%s", e).isTrue();
+        }
+        return !harness.disk.powerIsCut();
+    }
 
     @Test
     @DisplayName("R32: a writer that skips the sync is caught by the same test")

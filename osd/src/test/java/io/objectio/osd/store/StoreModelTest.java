@@ -83,7 +83,7 @@ class StoreModelTest {
     }
 
     @Test
-    @DisplayName("R3 R4 R28 R32 R34: random operations with power cuts against a map")
+    @DisplayName("R3 R4 R28 R32 R34: random operations with kills and power cuts against a map")
     void agreesWithAMapWhateverHappens() throws Exception {
         for (long seed = 1; seed <= SEEDS; seed++) {
             try {
@@ -257,7 +257,11 @@ class StoreModelTest {
         Loss loss = List.of(Loss.values()).get(random.nextInt(Loss.values().length));
         long seed = random.nextLong();
         store.close();
-        disk.powerOn(loss, seed);
+        if (random.nextInt(3) == 0) {
+            disk.onlyKilled();
+        } else {
+            disk.powerOn(loss, seed);
+        }
         indexes.crash(seed);
         DiskStore again = open();
         assertThat(again.replayStatus().damage()).isEmpty();
