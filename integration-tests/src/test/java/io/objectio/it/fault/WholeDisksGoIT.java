@@ -122,9 +122,8 @@ class WholeDisksGoIT {
     private void whole(CutDisks disks, RememberingLoad load, String when) throws Exception {
         try (StandaloneProcess store = start(disks); S3Client client = Clients.aws(store)) {
             load.verify(client, when, store::text);
+            await(when).atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1)).until(() -> OperatorCli.verifies(store.data()));
             await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-                OperatorCli.Result verify = OperatorCli.run(store, "verify", "--full");
-                assertThat(verify.exitCode()).as("%s%n%s%n%s", when, verify.out(), verify.err()).isZero();
                 assertThat(OperatorCli.run(store, "meta", "status").out().lines().filter(line -> line.startsWith("meta")))
                         .as("%s%n%s", when, store.text()).hasSize(5).allMatch(line -> line.contains("Healthy"));
             });
