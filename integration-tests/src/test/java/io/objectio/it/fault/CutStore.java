@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
@@ -61,7 +62,16 @@ record CutStore(CutDisks disks, int members) implements AutoCloseable {
 
     /** Reads would not show one shard that was counted before it was synced, and repair would make it anew. The comparison after a start does. */
     private static void assertNoShardWasLost(StandaloneProcess store) {
-        assertThat(store.text().lines().filter(line -> line.contains("disk compared"))).allMatch(line -> line.endsWith(" lost=0"));
+        assertThat(comparisons(store)).allMatch(line -> line.endsWith(" lost=0"));
+    }
+
+    /** After a start that follows a kill or a cut. */
+    static void awaitCompared(StandaloneProcess store) {
+        await().atMost(Duration.ofMinutes(1)).until(() -> comparisons(store).count() >= DISKS);
+    }
+
+    private static Stream<String> comparisons(StandaloneProcess store) {
+        return store.text().lines().filter(line -> line.contains("disk compared"));
     }
 
     private Path data() { return disks.root(0).resolve("store"); }

@@ -32,6 +32,7 @@ class KillThenPowerCutIT {
                         .filter(file -> file.toString().contains("log_inprogress_")).findFirst().orElseThrow());
             }
             try (StandaloneProcess store = machine.start("after the kill"); S3Client client = Clients.aws(store)) {
+                CutStore.awaitCompared(store);
                 load.fill(client, 3);
                 machine.cut(store);
             }
