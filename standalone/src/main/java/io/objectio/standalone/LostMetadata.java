@@ -1,15 +1,14 @@
 package io.objectio.standalone;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.raft.FolderCopy;
 import io.objectio.meta.raft.RaftMemberConfig;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,12 +48,7 @@ final class LostMetadata {
     }
 
     private boolean isGone() throws IOException {
-        if (!Files.isDirectory(config.meta())) {
-            return true;
-        }
-        try (Stream<Path> entries = Files.list(config.meta())) {
-            return entries.findAny().isEmpty();
-        }
+        return !FileLookup.isDirectory(config.meta()) || FileLookup.list(config.meta()).isEmpty();
     }
 
     private boolean accepted() { return config.survivor().filter(RaftMemberConfig.Begin.AsSurvivor::acceptLoss).isPresent(); }

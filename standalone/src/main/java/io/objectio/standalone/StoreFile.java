@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.files.SmallFile;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.NodeId;
@@ -79,7 +80,7 @@ record StoreFile(ClusterId cluster, boolean formed, List<Entry> disks, List<Entr
     /** The one that lies in another folder, beside a copy of the metadata. */
     static Optional<StoreFile> read(Path folder, Path data) throws IOException {
         Path file = in(folder);
-        return Files.exists(file)
+        return FileLookup.exists(file)
                 ? Optional.of(parse(file, Files.readString(file, StandardCharsets.UTF_8), data).afterMoveTo(data))
                 : Optional.empty();
     }

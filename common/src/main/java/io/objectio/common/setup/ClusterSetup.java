@@ -3,6 +3,7 @@ package io.objectio.common.setup;
 import io.objectio.common.config.ConfigException;
 import io.objectio.common.config.Credentials;
 import io.objectio.common.config.CredentialsFile;
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.files.SmallFile;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.time.Clock;
@@ -69,12 +70,12 @@ public final class ClusterSetup {
     public Made make(List<Node> nodes) throws IOException, ConfigException {
         List<String> done = new ArrayList<>();
         Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        if (!Files.exists(folder.resolve("ca.pem"))) {
+        if (!FileLookup.exists(folder.resolve("ca.pem"))) {
             done.add("made the cluster's certificate authority, ca.pem: keep it in a safe place, off the hosts");
         }
         SmallFile.replace(folder.resolve("ca.crt"), authority.certificate(), "rw-r--r--");
         Path secret = folder.resolve("cluster.secret");
-        if (!Files.exists(secret)) {
+        if (!FileLookup.exists(secret)) {
             SmallFile.replace(secret, NewKeys.secret(random) + "\n", CONFIDENTIAL);
             done.add("made the cluster's secret");
         }
@@ -121,7 +122,7 @@ public final class ClusterSetup {
             CredentialsFile.write(own.resolve("administrator.json"), credentials);
         }
         Path config = configFile(node, own);
-        if (!Files.exists(config)) {
+        if (!FileLookup.exists(config)) {
             Files.createDirectories(config.getParent());
             SmallFile.replace(config, config(node, own, nodes, credentials), "rw-r--r--");
             done.add("made " + folder.relativize(config) + ": read it over, and complete it");

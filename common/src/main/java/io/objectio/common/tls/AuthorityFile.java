@@ -1,9 +1,9 @@
 package io.objectio.common.tls;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.files.SmallFile;
 import io.objectio.common.time.Clock;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.CertificateEncodingException;
@@ -37,7 +37,7 @@ final class AuthorityFile {
      * @throws TlsFileException if it is there and cannot be used: another one would lock all others out, so a person decides
      */
     ServerIdentity get() throws IOException {
-        if (!Files.exists(file)) {
+        if (!FileLookup.exists(file)) {
             Instant now = clock.now();
             KeyPair keys = CertificateMaker.newKeys();
             // a name of its own, so that several can be told apart in a client's list

@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
@@ -79,7 +80,7 @@ public final class FolderCopy {
      */
     public LogPosition refresh(Path copy) throws IOException {
         Path log = copy.resolve(RAFT).resolve(group.toString()).resolve(CURRENT);
-        boolean anew = !Files.isDirectory(log);
+        boolean anew = !FileLookup.isDirectory(log);
         if (anew) {
             // Of another group, if of any.
             StableFiles.deleteTree(copy);

@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class LogFolder {
     }
 
     Summary check() throws IOException, StartRefused {
-        if (!Files.isDirectory(current)) {
+        if (!FileLookup.isDirectory(current)) {
             throw refused("The Raft folder " + current + " is gone, although this member has been in use (log synced up to index "
                     + guard.flushed().index() + ").");
         }
@@ -225,7 +226,7 @@ final class LogFolder {
     /** The term in raft-meta, where Ratis keeps its vote; after a clean stop not below what the log and the guard know. */
     private long votedTerm(LogPosition last) throws IOException, StartRefused {
         Path file = current.resolve(VOTE);
-        if (!Files.exists(file)) {
+        if (!FileLookup.exists(file)) {
             throw refused("Raft's vote file " + file + " is gone: this member could vote twice in one term.");
         }
         Properties properties = new Properties();

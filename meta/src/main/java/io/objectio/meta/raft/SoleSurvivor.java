@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.RandomSource;
@@ -175,7 +176,7 @@ final class SoleSurvivor<R> {
 
     private void putAside(UUID from) throws IOException {
         Path left = folder.groupFolder(from);
-        if (Files.isDirectory(left)) {
+        if (FileLookup.isDirectory(left)) {
             StableFiles.deleteTree(folder.lostRaft());
             StableFiles.createDirectories(folder.lostRaft());
             Files.move(left, folder.lostRaft().resolve(from.toString()), StandardCopyOption.ATOMIC_MOVE);

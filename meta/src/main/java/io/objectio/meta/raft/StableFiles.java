@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.files.FileLookup;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
@@ -9,7 +10,6 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Syncs of files and directories, and removal of whole directories. */
@@ -84,16 +84,11 @@ final class StableFiles {
 
     /** What is in the directory, in order of name; empty if it is not there. */
     static List<Path> list(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.sorted().toList();
-        }
+        return FileLookup.isDirectory(directory) ? FileLookup.list(directory) : List.of();
     }
 
     static void deleteTree(Path root) throws IOException {
-        if (!Files.exists(root)) {
+        if (!FileLookup.exists(root)) {
             return;
         }
         Files.walkFileTree(root, new SimpleFileVisitor<>() {

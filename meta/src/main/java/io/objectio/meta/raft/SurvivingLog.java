@@ -1,7 +1,7 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ record SurvivingLog(Path current, LogPosition applied, LogPosition last, long re
         Path current = group.resolve("current");
         LogPosition last = applied;
         long reached = applied.index();
-        Optional<String> problem = Files.isDirectory(current) ? Optional.empty() : Optional.of(current + " is gone");
+        Optional<String> problem = FileLookup.isDirectory(current) ? Optional.empty() : Optional.of(current + " is gone");
         for (LogFolder.Segment segment : LogFolder.segments(current)) {
             SegmentScan scan = SegmentScan.read(segment.file());
             for (LogPosition position : scan.positions()) {

@@ -1,6 +1,7 @@
 package io.objectio.meta.raft;
 
 import io.objectio.common.checksum.Crc;
+import io.objectio.common.files.FileLookup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -8,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * 0 8 magic "OIOTWIN1" | 8 2 format | 10 2 kind | 12 8 sequence | 20 4 length n | 24 n payload | zeros | 4092 4 crc32c of 0..4091
  * </pre>
  *
- * At {@link #read} the copies are compared: a bad or missing one is rewritten from the other; of two good ones the higher sequence wins, and
+ * At {@link #read} the copies are compared: a bad, unreadable or missing one is rewritten from the other; of two good ones the higher sequence wins, and
  * a of two with the same sequence. Not thread-safe.
  */
 final class TwinFile implements AutoCloseable {
@@ -53,10 +56,14 @@ final class TwinFile implements AutoCloseable {
      * @throws DamagedException if there are copies and none is good
      */
     Optional<byte[]> read() throws IOException, DamagedException {
-        Optional<Copy> first = readCopy(a);
-        Optional<Copy> second = readCopy(b);
+        List<IOException> failures = new ArrayList<>();
+        Optional<Copy> first = readCopy(a, failures);
+        Optional<Copy> second = readCopy(b, failures);
         if (first.isEmpty() && second.isEmpty()) {
-            if (Files.exists(a) || Files.exists(b)) {
+            if (!failures.isEmpty()) {
+                throw new IOException("neither " + a + " nor " + b + " can be read: " + failures, failures.getFirst());
+            }
+            if (FileLookup.exists(a) || FileLookup.exists(b)) {
                 throw new DamagedException("neither " + a + " nor " + b + " holds a whole block");
             }
             return Optional.empty();
@@ -128,8 +135,18 @@ final class TwinFile implements AutoCloseable {
         return block.array();
     }
 
+    private Optional<Copy> readCopy(Path file, List<IOException> failures) {
+        try {
+            return readCopy(file);
+        } catch (IOException e) {
+            log.warn("stable copy cannot be read file={} cause=\"{}\"", file, e.toString());
+            failures.add(e);
+            return Optional.empty();
+        }
+    }
+
     private Optional<Copy> readCopy(Path file) throws IOException {
-        if (!Files.exists(file) || Files.size(file) != BLOCK_BYTES) {
+        if (!FileLookup.exists(file) || Files.size(file) != BLOCK_BYTES) {
             return Optional.empty();
         }
         byte[] bytes = Files.readAllBytes(file);

@@ -3,6 +3,7 @@ package io.objectio.meta.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -97,5 +98,23 @@ class TwinFileTest {
             file.write(OLD);
         }
         assertThat(read()).isEqualTo(OLD);
+    }
+
+    /** A link to itself fails each call, as a bad sector does, and can be replaced like its file. */
+    private static void makeUnreadable(Path file) throws IOException {
+        Files.delete(file);
+        Files.createSymbolicLink(file, file);
+    }
+
+    @Test
+    void rewritesAnUnreadableCopyAndDoesNotTakeTwoForNone() throws Exception {
+        writeBoth();
+        makeUnreadable(a());
+        assertThat(read()).isEqualTo(NEW);
+        assertThat(a()).hasSameBinaryContentAs(b());
+
+        makeUnreadable(a());
+        makeUnreadable(b());
+        assertThatThrownBy(this::read).isInstanceOf(IOException.class).hasMessageContaining("guard.a");
     }
 }

@@ -1,5 +1,6 @@
 package io.objectio.osd.disk;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskIoException.Kind;
 import java.io.IOException;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -186,8 +186,8 @@ public final class FileDiskIo implements DiskIo {
 
     @Override
     public List<String> list(Path directory) throws DiskIoException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+        try {
+            return FileLookup.list(directory).stream().map(entry -> entry.getFileName().toString()).sorted().toList();
         } catch (IOException e) {
             throw failure("list", directory, e);
         }
