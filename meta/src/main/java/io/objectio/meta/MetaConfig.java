@@ -23,38 +23,46 @@ import java.util.Optional;
  * @param raftHost      where Raft listens: loopback, unless mutual TLS guards it
  * @param tls           under Raft; empty: none, on loopback
  * @param storeBytes    memory for RocksDB's cache and write buffers
+ * @param copies        of the directory, the latest first; only a member that is alone has any
  */
 public record MetaConfig(RaftMemberConfig.Peer self, Path directory, RaftMemberConfig.Begin begin, Optional<ClusterId> cluster,
         Optional<Account> administrator, String raftHost, int raftPort, RaftTimeouts timeouts,
-        Optional<NodeTls> tls, MetaServiceConfig service, long storeBytes) {
+        Optional<NodeTls> tls, MetaServiceConfig service, long storeBytes, List<Path> copies) {
     /** The only metadata node of a cluster, inside of a process: Raft listens on loopback, the service under local:NAME. */
     public static MetaConfig alone(NodeId node, Path directory, int raftPort) {
         RaftMemberConfig.Peer self = new RaftMemberConfig.Peer(node, "127.0.0.1:" + raftPort, "local:" + node.name());
         return new MetaConfig(self, directory, new RaftMemberConfig.Begin.AsGroup(List.of(self), Optional.empty()), Optional.empty(),
                 Optional.empty(), "127.0.0.1", raftPort, RaftTimeouts.DEFAULT, Optional.empty(), MetaServiceConfig.DEFAULT,
-                RocksMemory.ofThisMachine());
+                RocksMemory.ofThisMachine(), List.of());
     }
 
     /** What a folder that is in use means, too, where that is another thing than going on. */
     public MetaConfig withBegin(RaftMemberConfig.Begin other) {
-        return new MetaConfig(self, directory, other, cluster, administrator, raftHost, raftPort, timeouts, tls, service, storeBytes);
+        return new MetaConfig(self, directory, other, cluster, administrator, raftHost, raftPort, timeouts, tls, service, storeBytes,
+                copies);
     }
 
     public MetaConfig withCluster(ClusterId id) {
         return new MetaConfig(self, directory, begin, Optional.of(id), administrator, raftHost, raftPort, timeouts, tls, service,
-                storeBytes);
+                storeBytes, copies);
     }
 
     public MetaConfig withAdministrator(Account account) {
         return new MetaConfig(self, directory, begin, cluster, Optional.of(account), raftHost, raftPort, timeouts, tls, service,
-                storeBytes);
+                storeBytes, copies);
     }
 
     public MetaConfig withService(MetaServiceConfig newService) {
-        return new MetaConfig(self, directory, begin, cluster, administrator, raftHost, raftPort, timeouts, tls, newService, storeBytes);
+        return new MetaConfig(self, directory, begin, cluster, administrator, raftHost, raftPort, timeouts, tls, newService, storeBytes,
+                copies);
+    }
+
+    public MetaConfig withCopies(List<Path> folders) {
+        return new MetaConfig(self, directory, begin, cluster, administrator, raftHost, raftPort, timeouts, tls, service, storeBytes,
+                folders);
     }
 
     public NodeId node() { return self.node(); }
 
-    RaftMemberConfig member() { return new RaftMemberConfig(self, directory, begin, cluster, raftHost, raftPort, timeouts, tls); }
+    RaftMemberConfig member() { return new RaftMemberConfig(self, directory, begin, cluster, raftHost, raftPort, timeouts, tls, copies); }
 }

@@ -66,7 +66,7 @@ public final class MetaMain {
             node.refusePlainBeyondLoopback(raft);
             MetaConfig metaConfig = new MetaConfig(self, config.dataDir(), begin, Optional.of(node.cluster()),
                     bootstrap ? Optional.of(administrator(config, node.random())) : Optional.empty(), raft.host(), raft.port(),
-                    config.timeouts(), node.tls(), config.service(), config.memory().bytes());
+                    config.timeouts(), node.tls(), config.service(), config.memory().bytes(), List.of());
             MetaNode meta = new MetaNode(metaConfig, new MetaService.Surroundings(node.rpc(), node.clock(), node.ticker(), node.scheduler(),
                     node.random(), new HaltingFaultHandler()));
             meta.start();

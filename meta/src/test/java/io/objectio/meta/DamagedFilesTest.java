@@ -2,6 +2,7 @@ package io.objectio.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.files.Rot;
 import io.objectio.common.files.Trees;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.SessionId;
@@ -56,11 +57,7 @@ class DamagedFilesTest {
 
         abstract void on(Path file) throws IOException;
 
-        static void flip(Path file, double where) throws IOException {
-            byte[] bytes = Files.readAllBytes(file);
-            bytes[(int) (bytes.length * where)] ^= 0x10;
-            Files.write(file, bytes);
-        }
+        static void flip(Path file, double where) throws IOException { Rot.at(file, (long) (Files.size(file) * where)); }
     }
 
     private record Store(BucketId bucket, SessionId session) {}

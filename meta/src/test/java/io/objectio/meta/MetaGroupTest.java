@@ -1,10 +1,5 @@
 package io.objectio.meta;
 
-import java.nio.file.Files;
-import org.junit.jupiter.api.DisplayName;
-import io.objectio.meta.store.RocksMemory;
-import io.objectio.meta.store.RowStore;
-import io.objectio.meta.store.RocksRowStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.BucketId;
@@ -17,12 +12,16 @@ import io.objectio.common.time.Ticker;
 import io.objectio.meta.raft.RaftMemberConfig;
 import io.objectio.meta.raft.RaftTimeouts;
 import io.objectio.meta.service.MetaServiceConfig;
+import io.objectio.meta.store.RocksMemory;
+import io.objectio.meta.store.RocksRowStore;
+import io.objectio.meta.store.RowStore;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MutationAnswer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +33,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,7 +60,7 @@ class MetaGroupTest {
             configs.add(new MetaConfig(peer, directory.resolve(peer.node().name()),
                     new RaftMemberConfig.Begin.AsGroup(peers, Optional.of(group)), Optional.of(cluster), Optional.empty(), "127.0.0.1",
                     port,
-                    timeouts, Optional.empty(), MetaServiceConfig.DEFAULT, 32L << 20));
+                    timeouts, Optional.empty(), MetaServiceConfig.DEFAULT, 32L << 20, List.of()));
             nodes.add(fixture.start(configs.getLast()));
         }
         for (NodeFixture.Node node : nodes) {

@@ -41,7 +41,7 @@ final class NodeCrashChild {
         NodeId node = new NodeId("meta1");
         MetaConfig alone = MetaConfig.alone(node, folder, FreePorts.one());
         return new MetaConfig(alone.self(), folder, alone.begin(), Optional.empty(), Optional.empty(), "127.0.0.1", alone.raftPort(),
-                RaftTimeouts.DEFAULT, Optional.empty(), MetaServiceConfig.DEFAULT.withLease(Duration.ofHours(1)), STORE_BYTES);
+                RaftTimeouts.DEFAULT, Optional.empty(), MetaServiceConfig.DEFAULT.withLease(Duration.ofHours(1)), STORE_BYTES, List.of());
     }
 
     static String key(long number) { return "key" + number % KEYS; }

@@ -8,6 +8,7 @@ import io.objectio.meta.raft.RaftMemberConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,12 +31,15 @@ final class LostMetadata {
             return; // On disks of their own, and no copies: MetadataMembers looks whether enough of them are there.
         }
         try {
-            Optional<FolderCopy.Found> copy = MetadataCopies.latest(disks).filter(found -> found.cluster().equals(store.cluster()));
+            List<FolderCopy.Found> copies = MetadataCopies.of(store.cluster(), disks);
+            List<Path> folders = copies.stream().map(FolderCopy.Found::folder).toList();
+            Optional<FolderCopy.Found> copy = copies.stream().findFirst();
             if (!isGone()) {
+                FolderCopy.mendLog(config.meta(), folders);
                 refuseOlderThan(copy);
             } else if (copy.isPresent() && accepted()) {
-                FolderCopy.restore(copy.get().folder(), config.meta());
-                log.warn("the metadata is gone, and a copy takes its place: what was written after it has no names copy={}", copy.get());
+                restore(copies);
+                FolderCopy.mendLog(config.meta(), folders);
             } else {
                 throw new StartRefused(ExitCode.REFUSED, config.meta()
                         + " is missing or empty, and it held the names of all objects: without it"
@@ -44,6 +48,21 @@ final class LostMetadata {
             }
         } catch (IOException e) {
             throw new StartRefused(ExitCode.FAILED, "the metadata and its copies cannot be read: " + DataDirectory.reason(e), e);
+        }
+    }
+
+    /** One that cannot be read gives way to one that has as much. */
+    private void restore(List<FolderCopy.Found> copies) throws IOException, StartRefused {
+        FolderCopy.Found copy = copies.getFirst();
+        try {
+            FolderCopy.restore(copy.folder(), config.meta());
+            log.warn("the metadata is gone, and a copy takes its place: what was written after it has no names copy={}", copy);
+        } catch (IOException e) {
+            if (copies.size() == 1 || copies.get(1).compareTo(copy) < 0) {
+                throw e;
+            }
+            log.warn("copy of the metadata passed over folder={} cause=\"{}\"", copy.folder(), e.toString());
+            restore(copies.subList(1, copies.size()));
         }
     }
 

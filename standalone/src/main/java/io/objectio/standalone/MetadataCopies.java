@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.id.ClusterId;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.common.time.SystemScheduler;
 import io.objectio.meta.MetaNode;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,7 @@ final class MetadataCopies implements AutoCloseable {
     static final int WANTED = 3;
     private static final Duration FIRST = Duration.ofMillis(500);
     private static final Duration PERIOD = Duration.ofSeconds(2);
+    private static final Duration SCRUB_PERIOD = Duration.ofDays(1);
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Logger log = LoggerFactory.getLogger(MetadataCopies.class);
 
@@ -72,6 +75,11 @@ final class MetadataCopies implements AutoCloseable {
         followDisks();
         scheduler.schedule(FIRST, this::round);
         scheduler.repeat(PERIOD, this::round);
+        scheduler.repeat(SCRUB_PERIOD, this::beginScrubs);
+    }
+
+    private synchronized void beginScrubs() {
+        copies.values().stream().filter(copy -> copy.making().isDone()).forEach(copy -> copy.maker().beginScrub());
     }
 
     private void followDisks() {
@@ -91,6 +99,12 @@ final class MetadataCopies implements AutoCloseable {
 
     /** Where a disk has a copy, or a member itself. */
     static Path folder(Path disk) { return disk.resolve(DiskLayout.METADATA); }
+
+    /** Those of a cluster on these disks, the latest first. */
+    static List<FolderCopy.Found> of(ClusterId cluster, Collection<Path> disks) {
+        return disks.stream().distinct().flatMap(disk -> find(folder(disk)).stream()).filter(found -> found.cluster().equals(cluster))
+                .sorted(Comparator.reverseOrder()).toList();
+    }
 
     /** The latest on these disks. */
     static Optional<FolderCopy.Found> latest(Collection<Path> disks) {
@@ -140,7 +154,7 @@ final class MetadataCopies implements AutoCloseable {
         if (!copy.making().isDone()) {
             return false;
         }
-        if (last.isPresent() && copy.has(last.get()) && Files.isDirectory(folder)) {
+        if (last.isPresent() && copy.has(last.get()) && copy.maker().isScrubbed() && Files.isDirectory(folder)) {
             return true;
         }
         Future<LogPosition> making = threads.submit(() -> {

@@ -4,6 +4,7 @@ import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.MetaConfig;
 import io.objectio.meta.MetaNode;
+import io.objectio.meta.raft.FolderCopy;
 import io.objectio.meta.raft.RaftMemberConfig.Begin;
 import io.objectio.meta.raft.RaftMemberConfig.Peer;
 import io.objectio.protocol.rpc.Rpc;
@@ -95,7 +96,9 @@ final class MetadataMembers implements AutoCloseable {
         if (alone()) {
             MetadataMember only = members.getFirst();
             Begin asGroup = new Begin.AsGroup(List.of(peer(only)), Optional.empty());
-            only.start(config(only, only.folder(), config.survivor().<Begin>map(begin -> begin).orElse(asGroup)));
+            List<Path> copies = MetadataCopies.of(roster.cluster(), roster.disks().stream().map(Roster.Disk::path).toList()).stream()
+                    .map(FolderCopy.Found::folder).toList();
+            only.start(config(only, only.folder(), config.survivor().<Begin>map(begin -> begin).orElse(asGroup)).withCopies(copies));
         } else {
             new MembersStart(this, config, roster.store(), threads).run();
             care.begin();

@@ -71,7 +71,7 @@ final class StandaloneMeta implements AutoCloseable {
                 (self, folder, raftPort, begin) -> new MetaConfig(self, folder, begin, Optional.of(roster.cluster()),
                         Optional.of(administrator),
                         "127.0.0.1", raftPort, count == 1 ? RaftTimeouts.DEFAULT : TIMEOUTS, Optional.empty(), service,
-                        RocksMemory.ofThisMachine() / count),
+                        RocksMemory.ofThisMachine() / count, List.of()),
                 rpc, around);
         this.copies = members.alone()
                 ? Optional.of(resources.add("copies of the metadata",

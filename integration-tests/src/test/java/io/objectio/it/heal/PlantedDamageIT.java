@@ -3,6 +3,7 @@ package io.objectio.it.heal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.objectio.common.files.Rot;
 import io.objectio.common.files.Trees;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.ClusterId;
@@ -14,11 +15,8 @@ import io.objectio.it.cluster.StandaloneProcess;
 import io.objectio.it.cluster.StoreNumbers;
 import io.objectio.osd.store.Shards;
 import io.objectio.osd.store.WriteResult;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -98,7 +96,7 @@ class PlantedDamageIT {
     /** D20: no shard of the three is good as a whole, but each 64 KiB have five good ones. */
     private static void rotInDifferentPlacesIsMended(StandaloneProcess store, S3Client client, List<Path> disks) throws Exception {
         for (int i = 0; i < disks.size(); i++) {
-            flipAByte(largeFiles(disks.get(i)).getFirst(), 70_000 * i);
+            Rot.at(largeFiles(disks.get(i)).getFirst(), 70_000 * i);
         }
         OperatorCli.Result repair = OperatorCli.run(store, "object", "repair", "planted/large");
         assertThat(repair.out()).as(repair.err()).contains(" from shards [1,2,3,4,5,6]").endsWith("Object now healthy\n");
@@ -254,14 +252,5 @@ class PlantedDamageIT {
 
     private static List<Path> largeFiles(Path disk) { return Trees.files(disk.resolve("large")); }
 
-    private static void flipAByte(Path file) throws Exception { flipAByte(file, 70_000); }
-
-    private static void flipAByte(Path file, long at) throws Exception {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            ByteBuffer one = ByteBuffer.allocate(1);
-            channel.read(one, at);
-            one.put(0, (byte) (one.get(0) ^ 4)).rewind();
-            channel.write(one, at);
-        }
-    }
+    private static void flipAByte(Path file) throws Exception { Rot.at(file, 70_000); }
 }

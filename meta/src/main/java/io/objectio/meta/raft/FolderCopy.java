@@ -26,8 +26,6 @@ import java.util.stream.Stream;
  * step, a copy is as good as it was before. One thread; waits for the disks.
  */
 public final class FolderCopy {
-    private static final String SNAPSHOTS = "snapshots";
-    private static final String SCRATCH = "scratch";
     private static final String RAFT = "raft";
     private static final String CURRENT = "current";
     private static final List<String> IDENTITY = List.of("identity.a", "identity.b");
@@ -40,15 +38,28 @@ public final class FolderCopy {
     private final Path member;
     private final UUID group;
     private final Synced synced;
+    private final Mending mending;
+    private final CopyScrub scrub;
     /** Segments that this instance has written, by first index; what an earlier one left may end in entries that the member has lost since. */
     private final Map<Long, Written> written = new HashMap<>();
 
-    /** group: the one that the member is in. */
-    FolderCopy(Path member, UUID group, Synced synced) {
+    /** copies: asked for a file that is damaged at the member. group: the one that the member is in. */
+    FolderCopy(Path member, List<Path> copies, UUID group, Synced synced) {
+        this.mending = new Mending(Stream.concat(Stream.of(member), copies.stream()).toList());
+        this.scrub = new CopyScrub(mending, current(group));
         this.member = member;
         this.group = group;
         this.synced = synced;
     }
+
+    private static Path current(UUID group) { return Path.of(RAFT, group.toString(), CURRENT); }
+
+    /** The next refreshes read the whole copy, a part each, and mend it; the first ones do so by themselves. */
+    public void beginScrub() {
+        scrub.begin();
+    }
+
+    public boolean isScrubbed() { return scrub.isDone(); }
 
     /** How much of a segment a copy has. */
     private record Written(long bytes, LogPosition last) {
@@ -70,7 +81,7 @@ public final class FolderCopy {
 
     /** Whether there is anything to copy: a new member has no checkpoint before it is asked for one. */
     public boolean possible() throws IOException {
-        return !new Checkpoints(member.resolve(SNAPSHOTS), member.resolve(SCRATCH)).list().isEmpty();
+        return !Checkpoints.in(member).list().isEmpty();
     }
 
     /**
@@ -79,7 +90,7 @@ public final class FolderCopy {
      * @return the last entry that it has now, on stable storage
      */
     public LogPosition refresh(Path copy) throws IOException {
-        Path log = copy.resolve(RAFT).resolve(group.toString()).resolve(CURRENT);
+        Path log = copy.resolve(current(group));
         boolean anew = !FileLookup.isDirectory(log);
         if (anew) {
             // Of another group, if of any.
@@ -91,11 +102,11 @@ public final class FolderCopy {
         if (anew || written.isEmpty()) {
             MemberFolder.makePrivate(copy);
         }
-        Checkpoints here = new Checkpoints(copy.resolve(SNAPSHOTS), copy.resolve(SCRATCH));
-        Checkpoints.Checkpoint checkpoint = new Checkpoints(member.resolve(SNAPSHOTS), member.resolve(SCRATCH)).list().stream().findFirst()
+        Checkpoints here = Checkpoints.in(copy);
+        Checkpoints.Checkpoint checkpoint = Checkpoints.in(member).list().stream().findFirst()
                 .orElseThrow(() -> new IOException("the metadata has no checkpoint yet"));
         here.clearScratch();
-        here.take(checkpoint);
+        Checkpoints.Checkpoint taken = here.take(checkpoint, mending);
         LogPosition last = copyLog(log, checkpoint.position());
         for (String name : IDENTITY) {
             replaceUnlessSame(member.resolve(name), copy.resolve(name));
@@ -103,12 +114,13 @@ public final class FolderCopy {
         here.retain(1);
         dropBefore(log, checkpoint.position().index());
         new LatestLink(copy.resolve(RAFT), Path.of("..", IDENTITY.getFirst())).show(last);
+        scrub.step(copy, taken);
         return last;
     }
 
     private LogPosition copyLog(Path target, LogPosition checkpoint) throws IOException {
         LogPosition last = checkpoint;
-        for (LogFolder.Segment segment : LogFolder.segments(member.resolve(RAFT).resolve(group.toString()).resolve(CURRENT))) {
+        for (LogFolder.Segment segment : LogFolder.segments(member.resolve(current(group)))) {
             if (segment.end().isEmpty() || segment.end().get() > checkpoint.index()) {
                 LogPosition end = copySegment(segment, target);
                 last = end.index() > last.index() ? end : last;
@@ -129,6 +141,7 @@ public final class FolderCopy {
         Written have = Files.exists(open) ? known : Written.NOTHING;
         SegmentScan scan = SegmentScan.read(segment.file(), have.bytes());
         LogPosition last = scan.positions().isEmpty() ? have.last() : scan.positions().getLast();
+        refuseDamaged(segment, scan, last);
         if (scan.goodBytes() > have.bytes()) {
             synced.await(last.index());
             Path to = have.bytes() == 0 ? target.resolve("log.new") : open;
@@ -142,6 +155,14 @@ public final class FolderCopy {
         return last;
     }
 
+    /** What the copy has of it is better. An append beside the scan looks like damage, too, but not at a second look. */
+    private static void refuseDamaged(LogFolder.Segment segment, SegmentScan scan, LogPosition last) throws IOException {
+        if (segment.end().filter(end -> last.index() < end).isPresent()
+                || (scan.goodBehind().isPresent() && SegmentScan.read(segment.file(), scan.goodBytes()).positions().isEmpty())) {
+            throw new IOException(segment.file() + " is damaged " + scan.damage().orElse("or cut short"));
+        }
+    }
+
     private static void dropBefore(Path log, long checkpoint) throws IOException {
         List<LogFolder.Segment> segments = LogFolder.segments(log);
         for (int i = 0; i < segments.size() - 1; i++) {
@@ -153,16 +174,8 @@ public final class FolderCopy {
 
     private static void replaceUnlessSame(Path from, Path to) throws IOException {
         if (!Files.exists(to) || Files.mismatch(from, to) >= 0) {
-            replace(from, to);
+            StableFiles.replace(to, from);
         }
-    }
-
-    private static void replace(Path from, Path to) throws IOException {
-        Path next = to.resolveSibling(to.getFileName() + ".new");
-        Files.copy(from, next, StandardCopyOption.REPLACE_EXISTING);
-        StableFiles.syncFile(next);
-        Files.move(next, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        StableFiles.syncNameOf(to);
     }
 
     /** What is in a folder, if it is a copy that can be used. */
@@ -178,9 +191,18 @@ public final class FolderCopy {
         }
     }
 
+    /** Before a member starts: takes damaged entries of its log from copies, the latest first. What none of them has is left for the start to judge. */
+    public static void mendLog(Path member, List<Path> copies) throws IOException {
+        for (Path group : StableFiles.list(member.resolve(RAFT)).stream().filter(Files::isDirectory).toList()) {
+            for (LogFolder.Segment segment : LogFolder.segments(group.resolve(CURRENT))) {
+                new Mending(copies).segment(member.relativize(group.resolve(CURRENT)), segment);
+            }
+        }
+    }
+
     /** The last entry that a member's folder has: read from the log itself, as after a crash the folder's link may be older. */
     public static LogPosition lastOf(Path member) throws IOException, StartRefused {
-        LogPosition checkpoint = new Checkpoints(member.resolve(SNAPSHOTS), member.resolve(SCRATCH)).list().stream().findFirst()
+        LogPosition checkpoint = Checkpoints.in(member).list().stream().findFirst()
                 .map(Checkpoints.Checkpoint::position).orElse(LogPosition.NONE);
         try (MemberFolder folder = MemberFolder.open(member)) {
             return SurvivingLog.read(folder.groupFolder(folder.identity().group()), checkpoint).last();

@@ -224,6 +224,9 @@ final class LogStateMachine<R> extends BaseStateMachine {
                 return taken.position().index();
             }).join();
         } catch (CompletionException e) {
+            if (e.getCause() instanceof Checkpoints.DamagedStateException damaged) {
+                faults.fault("the metadata state is damaged; the next start makes it anew from a checkpoint and the log", damaged);
+            }
             throw new IOException("taking a checkpoint of the metadata failed", e.getCause());
         }
     }
@@ -318,7 +321,7 @@ final class LogStateMachine<R> extends BaseStateMachine {
             throw new IOException(received + " holds " + inside.size() + " checkpoints, expected is one");
         }
         Checkpoints.Checkpoint checkpoint = inside.getFirst();
-        Optional<String> problem = Checkpoints.problem(checkpoint.directory(), Optional.of(checkpoint.position()));
+        Optional<String> problem = Checkpoints.problem(checkpoint);
         if (problem.isPresent()) {
             throw new IOException(problem.get());
         }

@@ -149,9 +149,7 @@ final class MemberFolder implements AutoCloseable {
 
     Path state() { return root.resolve("state"); }
 
-    Path snapshots() { return root.resolve("snapshots"); }
-
-    Path scratch() { return root.resolve("scratch"); }
+    Checkpoints checkpoints() { return Checkpoints.in(root); }
 
     Path groupFolder(UUID group) { return raft().resolve(group.toString()); }
 

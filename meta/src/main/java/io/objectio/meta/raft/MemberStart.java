@@ -74,8 +74,7 @@ final class MemberStart<R> {
         folder.refuseWithoutSpace();
         RatisExits.register(config.node(), faults);
         Identity self = folder.identity(config, random);
-        Checkpoints checkpoints = new Checkpoints(folder.snapshots(), folder.scratch());
-        StateFolder<R> states = new StateFolder<>(folder.state(), checkpoints, opener);
+        StateFolder<R> states = new StateFolder<>(folder, config.copies(), opener);
         self = recovered(self, new SoleSurvivor<>(folder, states, framing, config.self()));
         boolean first = !self.used();
         Guard stored = first ? Guard.initial(self) : folder.guard(self);

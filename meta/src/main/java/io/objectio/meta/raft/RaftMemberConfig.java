@@ -17,9 +17,10 @@ import java.util.UUID;
  * @param cluster   that a first start belongs to; where given, a later start with another is refused
  * @param tls       under Raft, between members only; empty: none
  * @param bindHost  where Raft listens; loopback only, unless there is mutual TLS
+ * @param copies    {@link FolderCopy copies} of the directory, the latest first: damaged checkpoints are mended from them
  */
 public record RaftMemberConfig(Peer self, Path directory, Begin begin, Optional<ClusterId> cluster, String bindHost, int port,
-        RaftTimeouts timeouts, Optional<NodeTls> tls) {
+        RaftTimeouts timeouts, Optional<NodeTls> tls, List<Path> copies) {
     /**
      * A member.
      *
@@ -62,6 +63,7 @@ public record RaftMemberConfig(Peer self, Path directory, Begin begin, Optional<
     }
 
     public RaftMemberConfig {
+        copies = List.copyOf(copies);
         if (begin instanceof Begin.AsGroup(var members, var _) && !members.contains(self)) {
             throw new IllegalArgumentException(self + " is not among the members " + members);
         }

@@ -41,6 +41,11 @@ public interface ReplicatedState<R> extends AutoCloseable {
     /** Writes a copy of the state as of {@link #applied} into the directory, which does not exist yet; hard links are welcome. */
     void checkpoint(Path directory) throws IOException;
 
+    /** Why a large file of such a copy fails the state's own checksums, for people; reads all of it. */
+    default Optional<String> damage(Path file) throws IOException {
+        return Optional.empty();
+    }
+
     @Override
     void close() throws IOException;
 }

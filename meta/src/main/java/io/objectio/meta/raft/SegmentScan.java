@@ -2,7 +2,6 @@ package io.objectio.meta.raft;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -48,13 +48,43 @@ record SegmentScan(Path file, List<LogPosition> positions, long goodBytes, boole
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ); Arena arena = Arena.ofConfined()) {
             long size = channel.size();
             if (size > Integer.MAX_VALUE) {
-                throw new IOException(file + " has " + size + " bytes, no log segment is that long");
+                throw new IOException("it has " + size + " bytes, no log segment is that long");
             }
-            ByteBuffer bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, size, arena).asByteBuffer();
+            // A bad sector under a mapping is a signal and no exception: only what has just been written is mapped.
+            ByteBuffer bytes = from == 0
+                    ? fill(channel, arena.allocate(size).asByteBuffer())
+                    : channel.map(FileChannel.MapMode.READ_ONLY, 0, size, arena).asByteBuffer();
             return scan(file, bytes, Math.toIntExact(from));
-        } catch (UncheckedIOException e) {
-            throw new IOException("reading " + file + " failed", e);
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    private static ByteBuffer fill(FileChannel channel, ByteBuffer bytes) throws IOException {
+        int read = 0;
+        while (bytes.hasRemaining() && read >= 0) {
+            read = channel.read(bytes);
+        }
+        return bytes.flip();
+    }
+
+    /** Where the good entries end among so many of a segment's bytes. */
+    static int goodBytes(Path file, byte[] bytes, int length) {
+        return (int) scan(file, ByteBuffer.wrap(bytes, 0, length), 0).goodBytes();
+    }
+
+    /** Is every whole entry, in front of damage or behind it, the same afterwards? That is at least as long. */
+    static boolean keepsEntries(byte[] before, byte[] after) {
+        ByteBuffer bytes = ByteBuffer.wrap(before);
+        int at = HEADER.length;
+        while (at < before.length) {
+            int end = startsProto(bytes, at) ? frameAt(bytes, at).end() : 0;
+            if (end > 0 && !Arrays.equals(before, at, end, after, at, end)) {
+                return false;
+            }
+            at = Math.max(at + 1, end);
+        }
+        return true;
     }
 
     /** The good entries of a segment. A segment is bounded, so they fit in memory. */

@@ -7,6 +7,7 @@ import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
@@ -37,6 +38,29 @@ final class StableFiles {
                 out.force(true);
             } while (at < end);
         }
+    }
+
+    /** In one step, and on stable storage. It is another file afterwards: links to the old one keep that, and its bad sectors are left behind. */
+    static void replace(Path file, byte[] bytes) throws IOException {
+        Path next = Files.write(beside(file), bytes);
+        syncFile(next);
+        rename(next, file);
+    }
+
+    /** The same with the bytes of another file. */
+    static void replace(Path file, Path source) throws IOException {
+        copy(source, beside(file), 0, Files.size(source));
+        rename(beside(file), file);
+    }
+
+    /** What a crash may leave. Ratis takes each name that begins like that of an open segment for one. */
+    static Path beside(Path file) {
+        return file.resolveSibling("." + file.getFileName() + ".new");
+    }
+
+    private static void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        syncNameOf(to);
     }
 
     static void syncDirectory(Path directory) throws IOException {

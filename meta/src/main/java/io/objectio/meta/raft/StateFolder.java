@@ -1,16 +1,18 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the state, or puts the newest whole checkpoint in its place when it does not open; never begins with an empty one in a member that
+ * Opens the state, or puts the newest whole checkpoint in its place when it is damaged; never begins with an empty one in a member that
  * has been in use.
  *
  * @param <R> the answer to one command
@@ -21,10 +23,13 @@ final class StateFolder<R> {
     private final Path directory;
     private final Checkpoints checkpoints;
     private final StateOpener<R> opener;
+    private final Mending mending;
 
-    StateFolder(Path directory, Checkpoints checkpoints, StateOpener<R> opener) {
-        this.directory = directory;
-        this.checkpoints = checkpoints;
+    /** copies: of the member's folder, by which a checkpoint is mended. */
+    StateFolder(MemberFolder folder, List<Path> copies, StateOpener<R> opener) {
+        this.directory = folder.state();
+        this.checkpoints = folder.checkpoints();
+        this.mending = new Mending(copies);
         this.opener = opener;
     }
 
@@ -43,21 +48,29 @@ final class StateFolder<R> {
      */
     ReplicatedState<R> open(LogPosition installed) throws IOException, StartRefused {
         checkpoints.clearScratch();
-        String why = directory + " is gone";
-        if (Files.isDirectory(directory)) {
-            try {
-                ReplicatedState<R> state = opener.open(directory);
-                if (state.applied().index() >= installed.index() || checkpointAt(installed).isEmpty()) {
-                    return state;
-                }
-                why = directory + " is older than the snapshot that was installed at " + installed;
-                state.close();
-            } catch (IOException e) {
-                log.error("state does not open directory={}", directory, e);
-                why = directory + " does not open (" + e.getMessage() + ")";
-            }
+        if (!FileLookup.isDirectory(directory)) {
+            return restore(directory + " is gone");
         }
-        return restore(why);
+        ReplicatedState<R> state;
+        try {
+            state = opener.open(directory);
+        } catch (IOException e) {
+            return restore(directory + " does not open (" + e.getMessage() + ")");
+        }
+        Optional<String> why;
+        try {
+            why = state.applied().index() < installed.index() && checkpointAt(installed).isPresent()
+                    ? Optional.of(directory + " is older than the snapshot that was installed at " + installed)
+                    : checkpoints.damage(state).map(damage -> directory + " is damaged (" + damage + ")");
+        } catch (IOException | RuntimeException e) {
+            state.close();
+            throw e;
+        }
+        if (why.isEmpty()) {
+            return state;
+        }
+        state.close();
+        return restore(why.get());
     }
 
     private Optional<Checkpoints.Checkpoint> checkpointAt(LogPosition installed) throws IOException {
@@ -65,9 +78,10 @@ final class StateFolder<R> {
     }
 
     private ReplicatedState<R> restore(String why) throws IOException, StartRefused {
+        log.warn("the state cannot be used as it is cause=\"{}\"", why);
         StringBuilder problems = new StringBuilder();
         for (Checkpoints.Checkpoint checkpoint : checkpoints.list()) {
-            Optional<String> problem = Checkpoints.problem(checkpoint.directory(), Optional.of(checkpoint.position()));
+            Optional<String> problem = Checkpoints.problem(checkpoint).flatMap(found -> mend(checkpoint, found));
             if (problem.isPresent()) {
                 log.error("checkpoint is damaged directory={} problem={}", checkpoint.directory(), problem.get());
                 problems.append(' ').append(problem.get()).append('.');
@@ -85,7 +99,18 @@ final class StateFolder<R> {
         throw new StartRefused(ExitCode.REFUSED, "The metadata state cannot be used: " + why + ", and there is no whole checkpoint in "
                 + checkpoints.root() + " to take its place." + problems
                 + " An empty state is never started in its place. While other members live, empty this node's folder and start it with"
-                + " --join HOST:PORT of one of them. If there is none, put the folder back as it was.");
+                + " --join HOST:PORT of one of them. If there is none, put the folder back as it was."
+                + (mending.sources().isEmpty() ? "" : " Or move it away: the next start then offers its latest copy."));
+    }
+
+    /** The problem that is left. */
+    private Optional<String> mend(Checkpoints.Checkpoint checkpoint, String problem) {
+        try {
+            mending.checkpoint(checkpoint);
+            return Checkpoints.problem(checkpoint);
+        } catch (IOException e) {
+            return Optional.of(mending.sources().isEmpty() ? problem : problem + "; " + e.getMessage());
+        }
     }
 
     /** Replaces the state by the newest checkpoint, which a leader has just sent. */

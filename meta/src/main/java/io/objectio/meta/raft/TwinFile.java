@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,7 +82,7 @@ final class TwinFile implements AutoCloseable {
                 && Arrays.equals(copy.get().payload(), winner.payload());
         if (!same) {
             log.warn("stable copy rewritten from its twin file={} reason={}", file, copy.isPresent() ? "older" : "missing or damaged");
-            writeWhole(file, block);
+            StableFiles.replace(file, block);
         }
     }
 
@@ -103,7 +102,7 @@ final class TwinFile implements AutoCloseable {
             writeBlock(open.get(), block);
             return open.get();
         }
-        writeWhole(file, block);
+        StableFiles.replace(file, block);
         return FileChannel.open(file, StandardOpenOption.WRITE);
     }
 
@@ -113,19 +112,6 @@ final class TwinFile implements AutoCloseable {
             channel.write(bytes, bytes.position());
         }
         channel.force(false);
-    }
-
-    private static void writeWhole(Path file, byte[] block) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        try (FileChannel channel = FileChannel.open(next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE)) {
-            writeBlock(channel, block);
-        }
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        Path parent = file.toAbsolutePath().getParent();
-        if (parent != null) {
-            StableFiles.syncDirectory(parent);
-        }
     }
 
     private byte[] encode(long blockSequence, byte[] payload) {

@@ -10,6 +10,7 @@ import io.objectio.meta.raft.StateOpener;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.meta.state.MetaState;
 import io.objectio.meta.store.Applied;
+import io.objectio.meta.store.RocksDamage;
 import io.objectio.meta.store.RocksMemory;
 import io.objectio.meta.store.RocksRowStore;
 import io.objectio.meta.store.RowStore;
@@ -146,6 +147,9 @@ public final class MetaReplica implements ReplicatedState<MutationAnswer> {
 
     @Override
     public void checkpoint(Path directory) throws IOException { store.checkpoint(directory); }
+
+    @Override
+    public Optional<String> damage(Path file) throws IOException { return RocksDamage.in(file); }
 
     @Override
     public void close() { store.close(); }

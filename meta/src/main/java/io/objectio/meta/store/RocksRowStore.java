@@ -4,7 +4,6 @@ import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.FieldWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +29,6 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
-import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -45,7 +43,6 @@ import org.rocksdb.WriteOptions;
  */
 public final class RocksRowStore implements RowStore {
     private static final byte[] APPLIED = "applied".getBytes(StandardCharsets.US_ASCII);
-    private static final String DAMAGED = "damaged";
     private static final int BACKGROUND_JOBS = 2;
     private static final int BLOOM_BITS = 10;
     /** Who looks for a row of these has its name from another row, or has just made it: filters of the lowest level would be asked for nothing. */
@@ -107,10 +104,7 @@ public final class RocksRowStore implements RowStore {
      * @throws IOException if it is damaged, in use by another process, or the disk fails: restore it from a checkpoint
      */
     public static RocksRowStore open(Path folder, RocksMemory memory) throws IOException {
-        if (Files.exists(folder.resolve(DAMAGED))) {
-            throw new IOException("damage was found in the metadata store in " + folder + " when it was last in use: "
-                    + Files.readString(folder.resolve(DAMAGED)));
-        }
+        RocksDamage.refuseDamaged(folder);
         List<AutoCloseable> resources = new ArrayList<>();
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
@@ -127,10 +121,11 @@ public final class RocksRowStore implements RowStore {
             RocksDB database = RocksDB.open(options, folder.toString(), descriptors, handles);
             resources.add(database);
             resources.addAll(handles);
+            RocksDamage.settleDoubt(folder, database);
             Map<Family, ColumnFamilyHandle> families = new EnumMap<>(Family.class);
             Arrays.stream(Family.values()).forEach(family -> families.put(family, handles.get(family.code())));
             return new RocksRowStore(folder, database, families, resources);
-        } catch (RocksDBException | StoreFailure e) {
+        } catch (RocksDBException | IOException | StoreFailure e) {
             closeAll(resources);
             throw new IOException("the metadata store in " + folder + " does not open: " + e.getMessage()
                     + "; if it is damaged, start from a checkpoint of it or from another member", e);
@@ -286,14 +281,7 @@ public final class RocksRowStore implements RowStore {
     }
 
     StoreFailure failure(String what, RocksDBException cause) {
-        if (cause.getStatus() != null && cause.getStatus().getCode() == Status.Code.Corruption) {
-            try {
-                Files.writeString(folder.resolve(DAMAGED), what + ": " + cause.getMessage());
-            } catch (IOException e) {
-                // It is found again at the same place.
-                cause.addSuppressed(e);
-            }
-        }
+        RocksDamage.remember(folder, what, cause);
         return new StoreFailure("metadata store in " + folder + ": " + what + " failed: " + cause.getMessage(), cause);
     }
 

@@ -54,21 +54,17 @@ class CheckpointsTest {
 
     private Checkpoints checkpoints() { return new Checkpoints(directory.resolve("snapshots"), directory.resolve("scratch")); }
 
-    private Optional<String> problemOf(Checkpoints.Checkpoint checkpoint) throws IOException {
-        return Checkpoints.problem(checkpoint.directory(), Optional.of(checkpoint.position()));
-    }
-
     @Test
     void linkedFileIsNotReadAgainSoThatLaterDamageIsFoundAndNotCertified() throws IOException {
         Path sst = write("000007.sst", "rows of the state");
         write("CURRENT", "MANIFEST-1");
         index = 10;
-        assertThat(problemOf(checkpoints().take(linking))).isEmpty();
+        assertThat(Checkpoints.problem(checkpoints().take(linking))).isEmpty();
 
         Files.writeString(sst, "rows of the stata");
         index = 20;
         Checkpoints.Checkpoint later = checkpoints().take(linking);
-        assertThat(problemOf(later)).hasValueSatisfying(problem -> assertThat(problem).contains("000007.sst"));
+        assertThat(Checkpoints.problem(later)).hasValueSatisfying(problem -> assertThat(problem).contains("000007.sst"));
     }
 
     @Test
@@ -84,15 +80,15 @@ class CheckpointsTest {
         write("CURRENT", "MANIFEST-2");
         write("000008.sst", "more rows");
         index = 20;
-        assertThat(problemOf(checkpoints().take(linking))).isEmpty();
+        assertThat(Checkpoints.problem(checkpoints().take(linking))).isEmpty();
     }
 
     @Test
     void checkpointWithoutManifestIsPassedOver() throws IOException {
         write("000007.sst", "rows of the state");
         index = 10;
-        Files.delete(checkpoints().take(linking).directory().resolve(Checkpoints.MANIFEST));
+        Files.delete(checkpoints().take(linking).directory().resolve(CheckpointManifest.NAME));
         index = 20;
-        assertThat(problemOf(checkpoints().take(linking))).isEmpty();
+        assertThat(Checkpoints.problem(checkpoints().take(linking))).isEmpty();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.NodeId;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -15,7 +16,7 @@ class GroupPeersTest {
     private static final RaftMemberConfig.Peer SELF = new RaftMemberConfig.Peer(new NodeId("meta2"), "127.0.0.1:1", "local:meta2");
     private static final RaftMemberConfig.Peer OTHER = new RaftMemberConfig.Peer(new NodeId("meta1"), "127.0.0.1:2", "local:meta1");
     private final RaftMemberConfig config = new RaftMemberConfig(SELF, Path.of("x"), new RaftMemberConfig.Begin.Not(), Optional.empty(),
-            "127.0.0.1", 1, RaftTimeouts.DEFAULT, Optional.empty());
+            "127.0.0.1", 1, RaftTimeouts.DEFAULT, Optional.empty(), List.of());
 
     /** Killed between the leader's snapshot and its admission, it did not start again: Ratis refused a group without the member itself. */
     @Test

@@ -3,6 +3,7 @@ package io.objectio.meta.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.objectio.common.files.Rot;
 import io.objectio.common.files.Trees;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.net.FreePorts;
@@ -10,6 +11,7 @@ import io.objectio.common.time.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -77,13 +79,13 @@ class GuardTest {
     static Stream<Case> cases() {
         return Stream.of(
                 new Case("nothing", false, member -> {}),
-                new Case("guard copy a damaged", false, member -> RaftMemberTest.flipByte(member.resolve("guard.a"), 40)),
-                new Case("guard copy b damaged", false, member -> RaftMemberTest.flipByte(member.resolve("guard.b"), 40)),
+                new Case("guard copy a damaged", false, member -> Rot.at(member.resolve("guard.a"), 40)),
+                new Case("guard copy b damaged", false, member -> Rot.at(member.resolve("guard.b"), 40)),
                 new Case("guard copy a gone", false, member -> Files.delete(member.resolve("guard.a"))),
                 new Case("guard copy b gone", false, member -> Files.delete(member.resolve("guard.b"))),
                 new Case("both guard copies damaged", true, member -> {
-                    RaftMemberTest.flipByte(member.resolve("guard.a"), 40);
-                    RaftMemberTest.flipByte(member.resolve("guard.b"), 40);
+                    Rot.at(member.resolve("guard.a"), 40);
+                    Rot.at(member.resolve("guard.b"), 40);
                 }),
                 new Case("both guard copies gone", true, member -> {
                     Files.delete(member.resolve("guard.a"));
@@ -110,7 +112,7 @@ class GuardTest {
                 new Case("open segment cut before the last entry", true, member -> cut(Folders.openSegment(member), 0.99)),
                 new Case("open segment without its zeros", false, member -> cut(Folders.openSegment(member), 1)),
                 new Case("state gone", false, member -> StableFiles.deleteTree(member.resolve("state"))),
-                new Case("state damaged", false, member -> RaftMemberTest.flipByte(member.resolve("state").resolve(TestState.FILE), 12)),
+                new Case("state damaged", false, member -> Rot.at(member.resolve("state").resolve(TestState.FILE), 12)),
                 new Case("checkpoints gone", false, member -> StableFiles.deleteTree(member.resolve("snapshots"))),
                 new Case("state and checkpoints gone", true, member -> {
                     StableFiles.deleteTree(member.resolve("state"));
@@ -158,7 +160,7 @@ class GuardTest {
         RaftMemberConfig.Peer other = Members.peer("meta2");
         RaftMemberConfig config = new RaftMemberConfig(other, folder, new RaftMemberConfig.Begin.Not(), java.util.Optional.empty(),
                 "127.0.0.1",
-                FreePorts.one(), RaftTimeouts.DEFAULT, java.util.Optional.empty());
+                FreePorts.one(), RaftTimeouts.DEFAULT, java.util.Optional.empty(), List.of());
         assertThatThrownBy(() -> Members.start(config)).isInstanceOf(StartRefused.class).hasMessageContaining("belongs to node meta1");
     }
 }

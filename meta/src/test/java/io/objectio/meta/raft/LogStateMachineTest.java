@@ -37,7 +37,7 @@ class LogStateMachineTest {
         try (MemberFolder folder = MemberFolder.open(directory);
                 GuardKeeper guard = new GuardKeeper(folder.guardFile(), Guard.initial(identity), (what, _) -> faults.add(what),
                         Ticker.system())) {
-            StateFolder<Long> states = new StateFolder<>(folder.state(), new Checkpoints(folder.snapshots(), folder.scratch()),
+            StateFolder<Long> states = new StateFolder<>(folder, List.of(),
                     new TestState.Opener());
             ReplicatedState<Long> state = states.create();
             state.apply(List.of(new LogEntry.Marker(SNAPSHOT)));

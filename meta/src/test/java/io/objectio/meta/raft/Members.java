@@ -58,7 +58,7 @@ final class Members {
         NodeId node = new NodeId("meta1");
         RaftMemberConfig.Peer self = new RaftMemberConfig.Peer(node, "127.0.0.1:" + port, "local:" + node);
         return start(new RaftMemberConfig(self, directory, new RaftMemberConfig.Begin.AsGroup(List.of(self), Optional.empty()),
-                Optional.empty(), "127.0.0.1", port, RaftTimeouts.DEFAULT, Optional.empty()));
+                Optional.empty(), "127.0.0.1", port, RaftTimeouts.DEFAULT, Optional.empty(), List.of()));
     }
 
     static Member start(RaftMemberConfig config) throws Exception {
@@ -91,7 +91,7 @@ final class Members {
     static RaftMemberConfig config(Path root, RaftMemberConfig.Peer peer, RaftMemberConfig.Begin begin, RaftTimeouts timeouts) {
         int port = Integer.parseInt(peer.address().substring(peer.address().indexOf(':') + 1));
         return new RaftMemberConfig(peer, root.resolve(peer.node().name()), begin, Optional.empty(), "127.0.0.1", port, timeouts,
-                Optional.empty());
+                Optional.empty(), List.of());
     }
 
     /** Looks again and again, for 20 s at most. */

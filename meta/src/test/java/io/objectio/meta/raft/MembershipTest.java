@@ -246,7 +246,7 @@ class MembershipTest {
 
     private static RaftMemberConfig withTls(RaftMemberConfig config, NodeTls tls) {
         return new RaftMemberConfig(config.self(), config.directory(), config.begin(), config.cluster(), config.bindHost(), config.port(),
-                config.timeouts(), Optional.of(tls));
+                config.timeouts(), Optional.of(tls), List.of());
     }
 
     private NodeTls tls(ClusterAuthority authority, Path ca, String role, String name) throws Exception {

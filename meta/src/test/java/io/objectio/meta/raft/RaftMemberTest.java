@@ -3,6 +3,7 @@ package io.objectio.meta.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.objectio.common.files.Rot;
 import io.objectio.common.lifecycle.StartRefused;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,9 +128,9 @@ class RaftMemberTest {
             member.raft().checkpoint().get(20, TimeUnit.SECONDS);
             member.putNow("three");
         }
-        flipByte(folder.resolve("state").resolve(TestState.FILE), 20);
+        Rot.at(folder.resolve("state").resolve(TestState.FILE), 20);
         Path newest = new Checkpoints(folder.resolve("snapshots"), folder.resolve("scratch")).list().getFirst().directory();
-        flipByte(newest.resolve(TestState.FILE), 20);
+        Rot.at(newest.resolve(TestState.FILE), 20);
         try (Members.Member member = Members.startAlone(folder)) {
             member.awaitReady();
             assertThat(member.state().commands()).containsExactly("one", "two", "three");
@@ -158,11 +159,5 @@ class RaftMemberTest {
             assertThatThrownBy(() -> Members.startAlone(folder)).isInstanceOf(StartRefused.class).hasMessageContaining("in use");
             assertThat(member.putNow("still serves")).isEqualTo(1);
         }
-    }
-
-    static void flipByte(Path file, int offset) throws Exception {
-        byte[] bytes = Files.readAllBytes(file);
-        bytes[offset] ^= 0x40;
-        Files.write(file, bytes);
     }
 }

@@ -151,7 +151,7 @@ class SoleSurvivorTest {
         for (boolean allButTheLastWord : new boolean[]{false, true}) {
             Path folder = copy(index);
             try (MemberFolder open = MemberFolder.open(folder)) {
-                StateFolder<Long> states = new StateFolder<>(open.state(), new Checkpoints(open.snapshots(), open.scratch()),
+                StateFolder<Long> states = new StateFolder<>(open, List.of(),
                         new TestState.Opener());
                 SoleSurvivor<Long> survivor = new SoleSurvivor<>(open, states, TestState.FRAMING, peers.get(index));
                 Identity next = survivor.begin(open.identity(), false, RandomSource.secure());

@@ -3,6 +3,7 @@ package io.objectio.meta.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.objectio.common.files.Rot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,17 +77,17 @@ class TwinFileTest {
         assertThat(read()).isEqualTo(NEW);
         Files.delete(b());
         assertThat(read()).isEqualTo(NEW);
-        RaftMemberTest.flipByte(a(), 30);
+        Rot.at(a(), 30);
         assertThat(read()).isEqualTo(NEW);
-        RaftMemberTest.flipByte(b(), 4095);
+        Rot.at(b(), 4095);
         assertThat(read()).isEqualTo(NEW);
     }
 
     @Test
     void saysThatBothCopiesAreDamaged() throws Exception {
         writeBoth();
-        RaftMemberTest.flipByte(a(), 30);
-        RaftMemberTest.flipByte(b(), 30);
+        Rot.at(a(), 30);
+        Rot.at(b(), 30);
         assertThatThrownBy(this::read).isInstanceOf(TwinFile.DamagedException.class);
     }
 
