@@ -2,6 +2,7 @@ package io.objectio.meta;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
@@ -65,6 +66,9 @@ public final class MetaNode implements AutoCloseable {
         try {
             member.start();
             started = true;
+        } catch (IOException e) {
+            throw new IOException("the metadata in " + config.directory() + " could not be opened: " + FileErrors.reason(e)
+                    + ". Look at that disk (dmesg, df), then start again", e);
         } finally {
             if (!started) {
                 memory.close();

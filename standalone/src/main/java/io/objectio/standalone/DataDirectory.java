@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.lifecycle.ExitCode;
@@ -13,9 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** DIR, made if it is missing and locked against a second process for as long as this is open. */
 final class DataDirectory implements OsdNode.PathKeeper, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
+
     private final Path data;
     private final FileChannel lockFile;
 
@@ -36,7 +41,7 @@ final class DataDirectory implements OsdNode.PathKeeper, AutoCloseable {
             }
             return new DataDirectory(config.data(), lockFile);
         } catch (IOException e) {
-            throw new StartRefused(ExitCode.FAILED, config.data() + " cannot be used: " + reason(e)
+            throw new StartRefused(ExitCode.FAILED, config.data() + " cannot be used: " + FileErrors.reason(e)
                     + ". Give this user the right to write there, or name another directory with --data.", e);
         }
     }
@@ -46,7 +51,8 @@ final class DataDirectory implements OsdNode.PathKeeper, AutoCloseable {
         try {
             return StoreFile.read(data);
         } catch (IOException e) {
-            throw new StartRefused(ExitCode.REFUSED, e.getMessage() + ". Restore it from a backup; nothing was changed.", e);
+            throw new StartRefused(ExitCode.REFUSED, StoreFile.in(data) + " cannot be used: " + FileErrors.reason(e)
+                    + ". Put its copy from a disk, DISK/metadata/store, in its place; nothing was changed.", e);
         }
     }
 
@@ -54,16 +60,21 @@ final class DataDirectory implements OsdNode.PathKeeper, AutoCloseable {
         try {
             store.write(data);
         } catch (IOException e) {
-            throw new StartRefused(ExitCode.FAILED, StoreFile.in(data) + " cannot be written: " + reason(e), e);
+            throw new StartRefused(ExitCode.FAILED, StoreFile.in(data) + " cannot be written: " + FileErrors.reason(e), e);
         }
     }
 
     /** Beside a copy of the metadata: without it a store whose whole directory is lost would not know its disks. One thread for each copy, as it may hang. */
     void copyTo(Path copy) throws IOException {
         StoreFile known = known();
-        if (!StoreFile.read(copy, data).equals(Optional.of(known))) {
-            known.write(copy, data);
+        try {
+            if (StoreFile.read(copy, data).equals(Optional.of(known))) {
+                return;
+            }
+        } catch (IOException e) {
+            log.warn("a copy of the store file is written anew folder={} cause=\"{}\"", copy, FileErrors.reason(e));
         }
+        known.write(copy, data);
     }
 
     synchronized void moved(NodeId member, Path folder) throws IOException { known().withMoved(member, folder).write(data); }
@@ -82,11 +93,6 @@ final class DataDirectory implements OsdNode.PathKeeper, AutoCloseable {
 
     @Override
     public void close() throws IOException { lockFile.close(); }
-
-    /** Java's I/O exceptions often have only a path for a message. */
-    static String reason(IOException e) {
-        return e.getClass().getSimpleName().replace("Exception", "") + " " + e.getMessage();
-    }
 
     private static Optional<FileLock> tryLock(FileChannel file) throws IOException {
         try {

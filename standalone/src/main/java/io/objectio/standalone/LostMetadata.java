@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.files.FileErrors;
 import io.objectio.common.files.FileLookup;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
@@ -47,7 +48,7 @@ final class LostMetadata {
                         + copy.map(found -> "; nothing was changed." + goOnWith(found)).orElse(" or from a backup; nothing was changed."));
             }
         } catch (IOException e) {
-            throw new StartRefused(ExitCode.FAILED, "the metadata and its copies cannot be read: " + DataDirectory.reason(e), e);
+            throw new StartRefused(ExitCode.FAILED, "the metadata and its copies cannot be read: " + FileErrors.reason(e), e);
         }
     }
 
@@ -101,7 +102,7 @@ final class LostMetadata {
             Optional<FolderCopy.Found> copy = accepted() ? MetadataCopies.latest(disks) : Optional.empty();
             return copy.isEmpty() ? Optional.empty() : StoreFile.read(copy.get().folder(), config.data());
         } catch (IOException e) {
-            throw new StartRefused(ExitCode.FAILED, "the copy of the metadata cannot be read: " + DataDirectory.reason(e), e);
+            throw new StartRefused(ExitCode.FAILED, "the copy of the metadata cannot be read: " + FileErrors.reason(e), e);
         }
     }
 }

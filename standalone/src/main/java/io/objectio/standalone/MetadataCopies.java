@@ -167,7 +167,9 @@ final class MetadataCopies implements AutoCloseable {
             making.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {
-            log.warn("the metadata cannot be copied to this disk disk={}", disk, e);
+            if (copy.making().state() != Future.State.FAILED) {
+                log.warn("the metadata cannot be copied to this disk disk={}", disk, e);
+            }
             return false;
         }
     }

@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.NodeId;
@@ -168,7 +169,7 @@ final class RosterMaker {
 
     /** Empty: missing, empty, unreadable or without a good superblock; the OSD shows it and goes on without it. */
     private Optional<Superblock> superblock(Path path) throws StartRefused {
-        if (!Files.isDirectory(path) || entries(path).isEmpty()) {
+        if (!Files.isDirectory(path)) {
             return Optional.empty();
         }
         try (SuperblockStore superblocks = SuperblockStore.open(io, path)) {
@@ -202,7 +203,7 @@ final class RosterMaker {
         try (Stream<Path> entries = Files.list(path)) {
             return entries.map(entry -> entry.getFileName().toString()).filter(name -> !name.equals("lost+found")).sorted().toList();
         } catch (IOException e) {
-            throw new StartRefused(ExitCode.FAILED, path + " cannot be read: " + DataDirectory.reason(e), e);
+            throw new StartRefused(ExitCode.FAILED, path + " cannot be read: " + FileErrors.reason(e), e);
         }
     }
 

@@ -5,6 +5,7 @@ import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.config.Credentials;
 import io.objectio.common.config.CredentialsFile;
 import io.objectio.common.config.HostPort;
+import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.lifecycle.DaemonProcess;
@@ -125,7 +126,7 @@ final class Standalone implements DaemonProcess.Service {
             codecs.settleLater(scheduler);
             serves = true;
         } catch (IOException e) {
-            throw new StartRefused(ExitCode.FAILED, "the store cannot start: " + DataDirectory.reason(e), e);
+            throw new StartRefused(ExitCode.FAILED, "the store cannot start: " + FileErrors.reason(e), e);
         } finally {
             if (!serves) {
                 resources.close();

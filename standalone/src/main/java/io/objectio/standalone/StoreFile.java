@@ -115,8 +115,8 @@ record StoreFile(ClusterId cluster, boolean formed, List<Entry> disks, List<Entr
     private static StoreFile parse(Path file, String text, Path data) throws IOException {
         List<String> lines = text.lines().toList();
         if (lines.size() < 3 || !lines.get(0).equals(HEADER) || !lines.get(1).startsWith("cluster ")
-                || !lines.get(2).startsWith("formed ")) {
-            throw new IOException(file + " is not a store file of this version (its first line should be '" + HEADER + "')");
+                || !lines.get(2).matches("formed (yes|no)")) {
+            throw new IOException(file + " is damaged, or not a store file of this version (its first line should be '" + HEADER + "')");
         }
         try {
             List<Entry> disks = new ArrayList<>();

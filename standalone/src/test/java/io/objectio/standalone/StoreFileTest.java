@@ -85,7 +85,8 @@ class StoreFileTest {
 
     @Test
     void damageIsSaidAndNeverTakenForAFirstStart() throws IOException {
-        for (String text : List.of("", "objectio-store 2\n", "objectio-store 1\ncluster 12\nformed yes\n",
+        for (String text : List.of("", "objectio-store 1\ncluster 00000000000000010000000000000002\nformed yew\n",
+                "objectio-store 2\n", "objectio-store 1\ncluster 12\nformed yes\n",
                 "objectio-store 1\ncluster 00000000000000010000000000000002\nformed yes\nother line\n")) {
             Files.writeString(StoreFile.in(folder), text);
             assertThatThrownBy(() -> StoreFile.read(folder)).as(text).isInstanceOf(IOException.class).hasMessageContaining("store");

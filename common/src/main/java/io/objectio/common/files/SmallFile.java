@@ -33,6 +33,8 @@ public final class SmallFile {
                 channel.write(bytes);
             }
             channel.force(true);
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be written: " + FileErrors.reason(e), e);
         }
         Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         syncDirectory(directory);

@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.files.FileErrors;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.foreign.Arena;
@@ -56,7 +57,7 @@ record SegmentScan(Path file, List<LogPosition> positions, long goodBytes, boole
                     : channel.map(FileChannel.MapMode.READ_ONLY, 0, size, arena).asByteBuffer();
             return scan(file, bytes, Math.toIntExact(from));
         } catch (IOException e) {
-            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+            throw new IOException(file + " cannot be read: " + FileErrors.reason(e), e);
         }
     }
 

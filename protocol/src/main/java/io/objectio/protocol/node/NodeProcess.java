@@ -4,6 +4,7 @@ import io.objectio.common.config.ClusterConfig;
 import io.objectio.common.config.ConfigException;
 import io.objectio.common.config.HostPort;
 import io.objectio.common.config.SecretFile;
+import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.ExitCode;
@@ -114,7 +115,7 @@ public final class NodeProcess {
             };
         } catch (IOException e) {
             throw new StartRefused(ExitCode.FAILED, role.name().toLowerCase(java.util.Locale.ROOT) + " " + name + " cannot start: "
-                    + e.getClass().getSimpleName().replace("Exception", "") + " " + e.getMessage(), e);
+                    + FileErrors.reason(e), e);
         } finally {
             if (!serves) {
                 node.resources.close();
