@@ -82,6 +82,7 @@ final class LeaderView<R> {
     private volatile Optional<ConfigurationSize> size = Optional.empty();
     private volatile boolean cutOff;
     private final HungLogs hungLogs;
+    private final UnwrittenVote unwrittenVote;
     // Only the watch thread:
     private boolean led;
     private long ledSince;
@@ -102,6 +103,7 @@ final class LeaderView<R> {
         this.timeouts = timeouts;
         this.ticker = ticker;
         this.faults = faults;
+        this.unwrittenVote = new UnwrittenVote(division, faults, ticker.nanos());
         this.hungLogs = new HungLogs(server.getId().toString(), ticker.nanos());
         this.lastCheckpoint = ticker.nanos();
         this.standstill = new Standstill(ticker.nanos());
@@ -222,6 +224,7 @@ final class LeaderView<R> {
         }
         led = leads;
         watchVotes(leads);
+        unwrittenVote.look(ticker.nanos());
         long applied = machine.state().applied().index();
         long committed = division.getRaftLog().getLastCommittedIndex();
         if (!leads && leader().isPresent() && member && committed >= 0 && applied >= committed) {
@@ -230,6 +233,9 @@ final class LeaderView<R> {
         watchProgress(applied, committed);
         watchLogs(leads);
     }
+
+    /** The term in the vote file. */
+    long writtenTerm() throws IOException { return UnwrittenVote.writtenTerm(division); }
 
     private void watchLogs(boolean leads) {
         Map<String, Long> synced = new HashMap<>();

@@ -108,7 +108,7 @@ final class LogFolder {
         return summary;
     }
 
-    /** Syncs the last segment of a closed log and says where the log ends; empty if it does not end cleanly. */
+    /** Syncs the last segment of a closed log, and the names beside it, and says where the log ends; empty if it does not end cleanly. */
     static Optional<LogPosition> syncLast(Path group) throws IOException {
         List<Segment> segments = segments(group.resolve("current"));
         for (Segment segment : segments.reversed()) {
@@ -117,6 +117,7 @@ final class LogFolder {
                 return Optional.empty();
             }
             StableFiles.syncFile(segment.file());
+            StableFiles.syncNameOf(segment.file());
             if (!scan.positions().isEmpty()) {
                 return Optional.of(scan.positions().getLast());
             }

@@ -322,7 +322,10 @@ public final class RaftMember<R> implements AutoCloseable {
     private void markCleanStop(RunningMember<R> member) throws IOException {
         Path group = member.folder().groupFolder(member.identity().group());
         Optional<LogPosition> last = LogFolder.syncLast(group);
-        if (last.isPresent() && last.get().index() >= member.guard().guard().flushed().index()) {
+        if (member.view().writtenTerm() < Math.max(member.guard().guard().term(), last.orElse(LogPosition.NONE).term())) {
+            // After a clean stop it would be taken for an old copy; so the next start renews it.
+            log.warn("no clean-stop mark: the vote file lacks the last term written={}", member.view().writtenTerm());
+        } else if (last.isPresent() && last.get().index() >= member.guard().guard().flushed().index()) {
             member.guard().cleanStop(last.get());
         } else {
             log.warn("no clean-stop mark: the log does not end in whole entries up to the guard last={} guard={}", last,

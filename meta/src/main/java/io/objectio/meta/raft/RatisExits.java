@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiConsumer;
@@ -75,6 +76,15 @@ final class RatisExits {
         } catch (ExitUtils.ExitException e) {
             ExitUtils.clear();
             throw new IOException("Ratis does not start: " + e.getMessage(), e);
+        } catch (CompletionException e) {
+            Throwable root = e;
+            while (root.getCause() != null) {
+                root = root.getCause();
+            }
+            if (root instanceof IOException) {
+                throw new IOException("Ratis does not start: " + root.getMessage(), e);
+            }
+            throw e;
         } finally {
             STARTS.readLock().unlock();
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.id.NodeId;
 import io.objectio.common.time.ManualTime;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,6 +68,29 @@ class RaftGroupTest {
             diskGoesOn.complete(null);
         }
         Members.await("it catches up", () -> first.state().commands().contains("without it"));
+    }
+
+    @Test
+    void aCandidateThatCannotWriteItsVoteSaysSoAndStartsAgain() throws Exception {
+        Members.Member first = leader();
+        first.putNow("before");
+        List<Path> obstacles = new ArrayList<>();
+        for (RaftMemberConfig config : configs) {
+            obstacles.add(
+                    Files.createDirectory(config.directory().resolve("raft/" + first.raft().self().group() + "/current/raft-meta.tmp")));
+        }
+
+        first.close();
+        Members.await("a fault",
+                () -> members.stream().flatMap(member -> member.faults().stream()).anyMatch(fault -> fault.contains("vote file")));
+
+        for (int i = 0; i < members.size(); i++) {
+            members.get(i).close();
+            Files.delete(obstacles.get(i));
+            members.set(i, Members.start(configs.get(i)));
+        }
+        leader().putNow("after");
+        assertThat(leader().state().commands()).containsExactly("before", "after");
     }
 
     @Test
