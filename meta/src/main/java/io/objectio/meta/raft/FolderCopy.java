@@ -194,9 +194,7 @@ public final class FolderCopy {
     /** Before a member starts: takes damaged entries of its log from copies, the latest first. What none of them has is left for the start to judge. */
     public static void mendLog(Path member, List<Path> copies) throws IOException {
         for (Path group : StableFiles.list(member.resolve(RAFT)).stream().filter(Files::isDirectory).toList()) {
-            for (LogFolder.Segment segment : LogFolder.segments(group.resolve(CURRENT))) {
-                new Mending(copies).segment(member.relativize(group.resolve(CURRENT)), segment);
-            }
+            new Mending(copies).raftLog(member, member.relativize(group.resolve(CURRENT)));
         }
     }
 

@@ -1,9 +1,11 @@
 package io.objectio.meta.raft;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +63,23 @@ record Mending(List<Path> sources) {
     Path whole(CheckpointFile file) throws IOException {
         return checkpoints().map(Checkpoints.Checkpoint::directory).filter(directory -> file.problemIn(directory).isEmpty()).findFirst()
                 .orElseThrow(() -> new IOException(file.name() + " is whole in no checkpoint of " + sources)).resolve(file.name());
+    }
+
+    /** Copies keep no log in front of their checkpoint. Nobody needs that: where it is damaged it goes now, as it would have later. */
+    void raftLog(Path member, Path current) throws IOException {
+        List<LogFolder.Segment> segments = LogFolder.segments(member.resolve(current));
+        for (int i = 0; i < segments.size(); i++) {
+            LogFolder.Segment segment = segments.get(i);
+            Predicate<Checkpoints.Checkpoint> covers = checkpoint -> segment.end().filter(end -> end <= checkpoint.position().index())
+                    .isPresent();
+            if (!segment(current, segment) && Checkpoints.in(member).list().stream().anyMatch(covers) && checkpoints().anyMatch(covers)) {
+                for (LogFolder.Segment old : segments.subList(0, i + 1)) {
+                    Files.deleteIfExists(old.file());
+                    StableFiles.syncNameOf(old.file());
+                }
+                log.warn("metadata mended problem=\"{} is damaged, and dropped: a checkpoint has all of it\"", segment.file());
+            }
+        }
     }
 
     /**

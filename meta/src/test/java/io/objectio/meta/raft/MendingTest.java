@@ -101,6 +101,27 @@ class MendingTest {
     }
 
     @Test
+    void aRottenSegmentIsDroppedOnlyWhereACopyHasACheckpointBehindIt() throws Exception {
+        try (Members.Member running = Members.startAlone(member)) {
+            running.awaitReady();
+            running.putNow("next");
+            running.raft().folderCopy().refresh(latest);
+        }
+        Path closed = LogFolder.segments(log(member).resolveSibling("")).getFirst().file();
+        Rot.at(closed, Files.size(closed) - 1);
+
+        FolderCopy.mendLog(member, List.of(older));
+        assertThat(closed).exists();
+
+        FolderCopy.mendLog(member, List.of(latest));
+        try (Members.Member running = Members.startAlone(member)) {
+            running.awaitReady();
+            running.putNow("last");
+            assertThat(running.state().commands()).containsSequence(COMMANDS).endsWith("next", "last");
+        }
+    }
+
+    @Test
     void theLogOfAnotherHistoryIsNotTaken() throws Exception {
         Path stranger = directory.resolve("stranger");
         try (Members.Member running = Members.startAlone(stranger)) {
