@@ -2,6 +2,8 @@ package io.objectio.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.files.Rot;
+import io.objectio.common.files.Trees;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.NodeId;
@@ -121,6 +123,26 @@ class MetaGroupTest {
         await("both have applied the same and have the same digest",
                 this::haveOneDigest);
         assertThat(verifyRows()).as("with one of them down").isEmpty();
+    }
+
+    @Test
+    void verifyNamesEachMemberWithARottenTableThatNobodyReads() throws Exception {
+        await("all have applied the same", this::haveOneDigest);
+        for (int i = 0; i < nodes.size(); i++) {
+            // A start takes a checkpoint, well before the first step of the scrub.
+            nodes.get(i).close();
+            nodes.set(i, fixture.start(configs.get(i)));
+            Path table = Trees.files(configs.get(i).directory().resolve("snapshots")).stream()
+                    .filter(file -> file.toString().endsWith(".sst"))
+                    .findFirst().orElseThrow();
+            // RocksDB has read the footer for good.
+            Rot.at(table, Files.size(table) - 1);
+        }
+
+        await("the scrubs find them", () -> nodes.stream().allMatch(node -> node.rpc()
+                .call(node.address(), new MetaRequest.GetDigest(), Duration.ofSeconds(20)).join() instanceof MetaResponse.StateDamaged));
+        assertThat(verifyRows()).map(line -> line.split(",", 2)[0]).containsExactlyInAnyOrder("metadata of meta1 is damaged",
+                "metadata of meta2 is damaged", "metadata of meta3 is damaged");
     }
 
     private List<MetaResponse.DigestIs> digests() {

@@ -159,7 +159,7 @@ final class Checkpoints {
     }
 
     /** The immutable ones of the newest checkpoint whose manifest can be read, as far as they are there. */
-    private Map<CheckpointFile, Path> largeFiles() throws IOException {
+    Map<CheckpointFile, Path> largeFiles() throws IOException {
         for (Checkpoint checkpoint : list()) {
             Path directory = checkpoint.directory();
             Optional<CheckpointManifest> manifest = CheckpointManifest.find(directory);

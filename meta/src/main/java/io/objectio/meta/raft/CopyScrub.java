@@ -8,9 +8,6 @@ import java.util.Set;
 
 /** One reading of all that a {@link FolderCopy} has, which mends what has rotted. In steps, so that the log is copied in between. One thread at a time. */
 final class CopyScrub {
-    /** A step ends with the file that reaches this. */
-    private static final long STEP_BYTES = 16 << 20;
-
     private final Mending mending;
     private final Path current;
     /** By name: later checkpoints link the same files. */
@@ -35,7 +32,7 @@ final class CopyScrub {
         if (CheckpointManifest.find(checkpoint.directory()).isEmpty()) {
             mending.checkpoint(checkpoint);
         }
-        long left = STEP_BYTES;
+        long left = StateScrub.STEP_BYTES;
         for (CheckpointFile file : CheckpointManifest.read(checkpoint.directory()).files()) {
             if (left > 0 && !seen.contains(file.name())) {
                 mending.file(checkpoint, file);

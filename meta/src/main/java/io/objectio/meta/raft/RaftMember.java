@@ -43,6 +43,8 @@ public final class RaftMember<R> implements AutoCloseable {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final SystemScheduler guardThread;
     private final SystemScheduler watchThread;
+    private final SystemScheduler scrubThread;
+    private final StateScrub scrub;
     private final ExecutorService answers;
     private final MemberStart<R> beginning;
     private volatile Optional<RunningMember<R>> running = Optional.empty();
@@ -55,6 +57,8 @@ public final class RaftMember<R> implements AutoCloseable {
         this.partition = new Partition(config.node());
         this.guardThread = new SystemScheduler("meta-guard-" + config.node());
         this.watchThread = new SystemScheduler("meta-watch-" + config.node());
+        this.scrubThread = new SystemScheduler("meta-scrub-" + config.node());
+        this.scrub = new StateScrub(Checkpoints.in(config.directory()), ticker);
         this.answers = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("meta-answer-" + config.node()).daemon().factory());
         this.beginning = new MemberStart<>(config, opener, framing, faults, ticker, random, partition, guardThread, watchThread, answers,
                 this::signalReady);
@@ -74,12 +78,19 @@ public final class RaftMember<R> implements AutoCloseable {
             MemberFolder.makePrivate(config.directory());
             identity = Optional.of(member.identity());
             running = Optional.of(member);
+            scrubThread.repeat(StateScrub.PERIOD, () -> {
+                // One that is alone cannot be made anew. Its copies are scrubbed.
+                if (!member.view().alone()) {
+                    scrub.step();
+                }
+            });
             started = true;
         } finally {
             if (!started) {
                 RatisExits.unregister(faults);
                 guardThread.close();
                 watchThread.close();
+                scrubThread.close();
                 answers.shutdown();
                 folder.close();
             }
@@ -98,6 +109,11 @@ public final class RaftMember<R> implements AutoCloseable {
     }
 
     public ClusterId cluster() { return identity.orElseThrow(() -> new IllegalStateException("not started")).cluster(); }
+
+    /** What the scrub has found in the files of this member, for people. Reads nothing. */
+    public Optional<String> damage() {
+        return scrub.damage();
+    }
 
     RunningMember<R> running() { return running.orElseThrow(() -> new IllegalStateException("the metadata member is not started")); }
 
@@ -298,6 +314,7 @@ public final class RaftMember<R> implements AutoCloseable {
         member.proposer().close();
         member.view().handLeadershipOver();
         watchThread.close();
+        scrubThread.close();
         // An interrupt in the middle of a write would close the guard's files.
         member.guard().stopObserving();
         guardThread.close();

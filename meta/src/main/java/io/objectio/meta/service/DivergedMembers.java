@@ -1,19 +1,21 @@
 package io.objectio.meta.service;
 
-import org.slf4j.Logger;
+import io.objectio.common.buffer.Bytes;
+import io.objectio.meta.raft.GroupStatus;
+import io.objectio.protocol.meta.MetaRequest;
+import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.rpc.Message;
+import io.objectio.protocol.rpc.Rpc;
 import java.time.Duration;
 import java.util.List;
-import io.objectio.protocol.meta.MetaRequest;
-import java.util.concurrent.CompletionException;
 import java.util.Optional;
-import io.objectio.protocol.rpc.Rpc;
-import io.objectio.common.buffer.Bytes;
-import io.objectio.protocol.meta.MetaResponse;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import io.objectio.meta.raft.GroupStatus;
-import io.objectio.protocol.rpc.Message;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-/** Finds metadata nodes that have applied something else than this one, by their digests at the same index (R14). Blocking: for virtual threads. */
+
+/** Finds metadata nodes that have applied something else than this one, by their digests at the same index (R14), and those whose files have rotted. Blocking: for virtual threads. */
 final class DivergedMembers {
     private static final Logger log = LoggerFactory.getLogger(DivergedMembers.class);
     private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -29,21 +31,31 @@ final class DivergedMembers {
     /** A line for people about each. Those that are down or far behind are passed over: {@code meta status} shows them. */
     List<String> find() {
         String self = metaLog.member().self().node();
-        return metaLog.member().status().members().stream().filter(member -> !member.node().equals(self))
-                .flatMap(member -> differsAt(member).map(index -> "metadata of " + member.node() + " differs from that of " + self
-                        + " at log index " + index + ": make the odd one anew (operations.md, \"Metadata nodes\")").stream())
-                .toList();
+        return Stream.concat(metaLog.member().damage().map(problem -> damaged(self, problem)).stream(),
+                metaLog.member().status().members().stream().filter(member -> !member.node().equals(self))
+                        .flatMap(member -> problemOf(member, self).stream()))
+                .map(line -> line + " (operations.md, \"Metadata nodes\")").toList();
     }
 
-    private Optional<Long> differsAt(GroupStatus.Member member) {
+    private static String damaged(String node, String problem) {
+        return "metadata of " + node + " is damaged, " + problem + ": make it anew";
+    }
+
+    private Optional<String> problemOf(GroupStatus.Member member, String self) {
         try {
             Message answer = rpc.call(member.rpcAddress(), new MetaRequest.GetDigest(), PATIENCE).join();
+            if (answer instanceof MetaResponse.StateDamaged(var problem)) {
+                return Optional.of(damaged(member.node(), problem));
+            }
             if (answer instanceof MetaResponse.DigestIs(var index, var theirs)) {
                 metaLog.member().whenApplied(index).copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
                 Optional<Bytes> ours = metaLog.digestAt(index);
                 if (ours.isPresent()) {
                     log.info("metadata compared node={} index={} equal={}", member.node(), index, ours.get().equals(theirs));
-                    return ours.get().equals(theirs) ? Optional.empty() : Optional.of(index);
+                    return ours.get().equals(theirs)
+                            ? Optional.empty()
+                            : Optional.of("metadata of " + member.node() + " differs from that of " + self + " at log index " + index
+                                    + ": make the odd one anew");
                 }
             }
             log.warn("metadata not compared node={} answer={}", member.node(), answer);

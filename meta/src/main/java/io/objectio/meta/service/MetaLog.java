@@ -77,7 +77,11 @@ final class MetaLog {
     MetaReader read() { return replica.read(); }
 
     /** Of the state as it is applied here, whoever leads. */
-    MetaResponse.DigestIs digest() {
+    MetaResponse digest() {
+        Optional<String> damage = member().damage();
+        if (damage.isPresent()) {
+            return new MetaResponse.StateDamaged(damage.get());
+        }
         try (MetaReader reader = read()) {
             return new MetaResponse.DigestIs(reader.applied().index(), reader.digest());
         }

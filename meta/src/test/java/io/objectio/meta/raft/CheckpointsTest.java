@@ -2,10 +2,13 @@ package io.objectio.meta.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.files.Rot;
+import io.objectio.common.time.ManualTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -81,6 +84,28 @@ class CheckpointsTest {
         write("000008.sst", "more rows");
         index = 20;
         assertThat(Checkpoints.problem(checkpoints().take(linking))).isEmpty();
+    }
+
+    @Test
+    void theScrubReadsEachTableOnceADayAndTellsForAsLongAsItIsDamaged() throws IOException {
+        Path sst = write("000007.sst", "rows of the state");
+        checkpoints().take(linking);
+        ManualTime time = new ManualTime();
+        StateScrub scrub = new StateScrub(checkpoints(), time);
+        scrub.step();
+        Rot.at(sst, 0);
+        scrub.step();
+        assertThat(scrub.damage()).isEmpty();
+
+        time.advance(Duration.ofDays(1));
+        for (int step = 0; step < 3; step++) {
+            scrub.step();
+        }
+        assertThat(scrub.damage()).get().asString().contains("000007.sst");
+
+        Rot.at(sst, 0);
+        scrub.step();
+        assertThat(scrub.damage()).isEmpty();
     }
 
     @Test

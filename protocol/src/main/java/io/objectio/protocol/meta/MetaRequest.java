@@ -140,7 +140,7 @@ public sealed interface MetaRequest extends Message {
     /** Who this member is and how far it is, whether it leads or not. Answer: MemberIs. */
     record GetMember() implements OfGroup {}
 
-    /** What this member has applied, whether it leads or not. Answer: DigestIs. */
+    /** What this member has applied, whether it leads or not. Answer: DigestIs, or StateDamaged. */
     record GetDigest() implements OfGroup {}
 
     /**

@@ -57,6 +57,7 @@ final class GroupCodecs {
             case MetaResponse.Invited _ -> MessageTypes.INVITED;
             case MetaResponse.Admitted _ -> MessageTypes.ADMITTED;
             case MetaResponse.MemberIs _ -> MessageTypes.MEMBER_IS;
+            case MetaResponse.StateDamaged _ -> MessageTypes.STATE_DAMAGED;
             case MetaResponse.DigestIs _ -> MessageTypes.DIGEST_IS;
         };
     }
@@ -71,6 +72,7 @@ final class GroupCodecs {
             }
             case MetaResponse.MemberIs(var group, var generation, var peer, var led, var term, var lastTerm, var lastIndex, var members) ->
                 putGroup(out, group, generation).text(peer).bool(led).i64(term).i64(lastTerm).i64(lastIndex).texts(members);
+            case MetaResponse.StateDamaged(var problem) -> out.text(problem);
             case MetaResponse.DigestIs(var index, var digest) -> out.i64(index).bytes(digest.toArray());
         }
     }
@@ -84,6 +86,7 @@ final class GroupCodecs {
                 yield Optional.of(new MetaResponse.Invited(cluster, group, generation, in.i32()));
             }
             case MessageTypes.ADMITTED -> Optional.of(new MetaResponse.Admitted());
+            case MessageTypes.STATE_DAMAGED -> Optional.of(new MetaResponse.StateDamaged(in.text()));
             case MessageTypes.DIGEST_IS -> Optional.of(new MetaResponse.DigestIs(in.i64(), Bytes.of(in.byteArray())));
             case MessageTypes.MEMBER_IS -> {
                 UUID group = getGroup(in);
