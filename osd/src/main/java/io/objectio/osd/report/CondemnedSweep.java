@@ -11,6 +11,7 @@ import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes what meta has condemned, a page at a time, and says so. Whatever goes wrong ends the sweep of that disk; the next heartbeat's answer
  * names the disk again. Only shards that are durably gone are reported.
+ *
+ * <p>A report without an answer is repeated before the next list is asked for. Applied while that list is worked on, it would let repair put a shard
+ * here that is about to be deleted.
  */
 final class CondemnedSweep {
     private static final Logger log = LoggerFactory.getLogger(CondemnedSweep.class);
@@ -30,6 +34,7 @@ final class CondemnedSweep {
     private final Disks disks;
     private final ReportTimings timings;
     private final Set<DiskId> running = ConcurrentHashMap.newKeySet();
+    private final Map<DiskId, Mutation.ShardsDeleted> unanswered = new ConcurrentHashMap<>();
 
     CondemnedSweep(MetaChannel meta, Disks disks, ReportTimings timings) {
         this.meta = meta;
@@ -43,7 +48,9 @@ final class CondemnedSweep {
         if (store.isEmpty() || !store.get().stats().state().takesDeletes() || !running.add(disk)) {
             return;
         }
-        MetaChannel.then(page(store.get(), List.of()), (_, failure) -> {
+        Mutation.ShardsDeleted open = unanswered.get(disk);
+        CompletableFuture<?> settled = open == null ? CompletableFuture.completedFuture(null) : tell(open);
+        MetaChannel.then(settled.thenCompose(_ -> page(store.get(), List.of())), (_, failure) -> {
             running.remove(disk);
             if (failure != null) {
                 log.debug("sweep ended early disk={} cause={}", disk, failure.getMessage());
@@ -69,8 +76,7 @@ final class CondemnedSweep {
         if (gone.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        Mutation deleted = new Mutation.ShardsDeleted(store.identity().disk(), store.identity().incarnation(), gone);
-        return meta.submit(deleted, timings.callDeadline()).thenCompose(answer -> {
+        return tell(new Mutation.ShardsDeleted(store.identity().disk(), store.identity().incarnation(), gone)).thenCompose(answer -> {
             if (answer instanceof MutationAnswer.Refused) {
                 // Their marks stay, and with them nothing can be rebuilt onto this disk.
                 log.warn("meta did not take that condemned shards are deleted disk={} count={} answer={}", store.identity().disk(),
@@ -79,6 +85,14 @@ final class CondemnedSweep {
             }
             boolean on = answer instanceof MutationAnswer.Done && gone.size() == doomed.size() && doomed.size() == PAGE;
             return on ? page(store, doomed) : CompletableFuture.completedFuture(null);
+        });
+    }
+
+    private CompletableFuture<MutationAnswer> tell(Mutation.ShardsDeleted deleted) {
+        unanswered.put(deleted.disk(), deleted);
+        return meta.submit(deleted, timings.callDeadline()).thenApply(answer -> {
+            unanswered.remove(deleted.disk());
+            return answer;
         });
     }
 }

@@ -385,6 +385,23 @@ class MetaReporterTest {
     }
 
     @Test
+    void deletesNothingWhileAnEarlierReportMayStillBeApplied() {
+        condemn(1);
+        List<ShardId> deleted = new ArrayList<>();
+        store.deletion = Optional.of(shard -> {
+            deleted.add(shard);
+            meta.down = deleted.size() == 1;
+            return new DeleteResult.Deleted(shard, true);
+        });
+        reporter.start();
+        meta.down = false;
+        pass(9);
+
+        assertThat(meta.told(Mutation.ShardsDeleted.class)).hasSize(1);
+        assertThat(deleted).containsExactly(shard(0));
+    }
+
+    @Test
     void reportsOnlyWhatIsReallyGone() {
         condemn(3);
         store.deletion = Optional
