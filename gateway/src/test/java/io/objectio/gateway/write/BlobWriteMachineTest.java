@@ -16,6 +16,7 @@ import io.objectio.protocol.osd.OsdResponse.Reason;
 import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -271,6 +272,34 @@ class BlobWriteMachineTest {
         assertThat(again.shard().blob()).isEqualTo(machine.blob());
         durable(machine, 0, 1, 2, 3, 4, 5);
         assertThat(machine.durable().get(2).disk()).isEqualTo(TestCluster.disk(8));
+    }
+
+    @Test
+    void aSlotThatMovesToTheDiskOfAnotherShardIsNotWrittenThere() {
+        BlobWriteMachine machine = small();
+        durable(machine, 0, 1, 3, 4, 5);
+        answer(machine, 2, refused(Reason.STALE_EPOCH));
+        List<Slot> slots = new ArrayList<>(pg.slots());
+        Collections.swap(slots, 2, 3);
+
+        machine.mapRefreshed(TestCluster.withGroup(map, new PgRow(pg.id(), SCHEME, Epoch.of(1, 9), slots)), now, out);
+
+        assertThat(sends()).hasSize(6);
+        assertThat(machine.status()).isEqualTo(Status.DURABLE);
+        assertThat(machine.durable()).hasSize(5);
+    }
+
+    @Test
+    void bytesThatArriveDamagedAreSentAgainButNotForEver() {
+        BlobWriteMachine machine = small();
+        durable(machine, 0, 1, 3, 4, 5);
+        for (int i = 0; i < 10; i++) {
+            answer(machine, 2, refused(Reason.WRONG_CRC));
+        }
+
+        assertThat(sends()).hasSizeGreaterThan(6);
+        assertThat(machine.status()).isEqualTo(Status.DURABLE);
+        assertThat(machine.durable()).hasSize(5);
     }
 
     @Test

@@ -1,0 +1,36 @@
+package io.objectio.gateway.path;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.objectio.gateway.read.ReadUnavailableException;
+import io.objectio.protocol.meta.MetaResponse;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Shards that pass all their own checks, and together are not what the writer had: bad memory while it encoded, say. */
+class WrongBlobTest {
+    @ParameterizedTest
+    @ValueSource(ints = {100_000, 600_000})
+    void itsEndNeverReachesTheClient(int size) throws Exception {
+        try (DataPath path = new DataPath(6, 1, DataPath.SMALL_CELLS)) {
+            MetaResponse.ObjectFound right = path.put(DataPath.bytes(size, 1));
+            MetaResponse.BlobRow blob = right.blobs().getFirst();
+            MetaResponse.ObjectFound wrong = new MetaResponse.ObjectFound(right.version(), right.extents(),
+                    List.of(new MetaResponse.BlobRow(blob.pg(),
+                            blob.pgEpoch(), blob.blob(), blob.length(), blob.plainCrc() ^ 1, blob.shardCrcs(), List.of())),
+                    false);
+            AtomicLong sent = new AtomicLong();
+
+            assertThatThrownBy(() -> path.reader.read(wrong, 0, size - 1, payload -> {
+                sent.addAndGet(payload.length());
+                payload.release();
+            })).isInstanceOf(ReadUnavailableException.class).hasMessageContaining("plain CRC");
+
+            assertThat(sent).hasValueLessThan(size);
+            assertThat(path.findings.wrongBlobCount()).isOne();
+        }
+    }
+}
