@@ -56,6 +56,7 @@ final class NodeFixture implements AutoCloseable {
     final MemoryNetwork network = new MemoryNetwork();
     final SystemScheduler scheduler = new SystemScheduler("test-scheduler");
     final List<String> faults = new CopyOnWriteArrayList<>();
+    final CompletableFuture<String> firstFault = new CompletableFuture<>();
     private final MemoryRpc gateway = rpc(RpcPeer.Role.GATEWAY, "gateway1");
 
     /** A node that serves under local:NAME. */
@@ -77,6 +78,7 @@ final class NodeFixture implements AutoCloseable {
                 RandomSource.secure(), (what, cause) -> {
                     log.error("fault: {}", what, cause);
                     faults.add(what + ": " + cause);
+                    firstFault.complete(what);
                 }));
         node.start();
         return new Node(node, network.serve(name, node.handler(), Runnable::run, 100_000), rpc, "local:" + name);

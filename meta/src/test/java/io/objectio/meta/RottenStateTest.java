@@ -104,6 +104,20 @@ class RottenStateTest {
     }
 
     @Test
+    void aMemberThatFindsRotAtACheckpointTakesNoneAndEnds() throws Exception {
+        try (NodeFixture.Node node = start()) {
+            // So no table is in a checkpoint yet.
+            Trees.remove(directory.resolve("meta/snapshots"));
+            rot();
+
+            // Ratis leaves the order unanswered.
+            var _ = node.node().checkpoint();
+            assertThat(fixture.firstFault.get(20, TimeUnit.SECONDS)).contains("the metadata state is damaged");
+        }
+        assertThat(directory.resolve("meta/snapshots")).isEmptyDirectory();
+    }
+
+    @Test
     void afterAnErrorOfTheDiskAllIsReadOnce() throws Exception {
         start().close();
         Path doubt = Files.createFile(directory.resolve("meta/state/doubted"));
