@@ -54,15 +54,31 @@ class RottenStateTest {
         }
     }
 
-    private void rot() throws IOException {
+    private List<Path> tables() throws IOException {
         List<Path> tables = new ArrayList<>();
         for (Path file : Trees.files(directory.resolve("meta/state"))) {
             if (file.toString().endsWith(".sst") && Files.readString(file, StandardCharsets.ISO_8859_1).contains(KEY)) {
-                Rot.early(file);
                 tables.add(file);
             }
         }
         assertThat(tables).isNotEmpty();
+        return tables;
+    }
+
+    private void rot() throws IOException {
+        for (Path table : tables()) {
+            Rot.early(table);
+        }
+    }
+
+    /** RocksDB writes a new table once more at a start, before or after the checkpoint of that start. */
+    private void shareTablesWithBothCheckpoints() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            start().close();
+        }
+        for (Path table : tables()) {
+            assertThat(Files.getAttribute(table, "unix:nlink")).isEqualTo(3);
+        }
     }
 
     private Message list(NodeFixture.Node node) throws Exception {
@@ -88,6 +104,7 @@ class RottenStateTest {
     @Test
     @DisplayName("R6: a table that all checkpoints share comes back from a copy")
     void rotThatAReadFindsIsMendedAtTheNextStart() throws Exception {
+        shareTablesWithBothCheckpoints();
         Path copy = directory.resolve("copy");
         try (NodeFixture.Node node = start()) {
             node.node().folderCopy().refresh(copy);
@@ -95,8 +112,8 @@ class RottenStateTest {
         rot();
         try (NodeFixture.Node node = start()) {
             assertThatThrownBy(() -> list(node)).hasMessageContaining("ListObjects failed");
+            assertThat(fixture.firstFault.get(20, TimeUnit.SECONDS)).contains("failed under a read");
         }
-        assertThat(fixture.faults).isNotEmpty();
         fixture.faults.clear();
 
         assertThatThrownBy(this::start).isInstanceOf(StartRefused.class).hasMessageContaining("no whole checkpoint");
@@ -105,6 +122,7 @@ class RottenStateTest {
 
     @Test
     void aMemberThatFindsRotAtACheckpointTakesNoneAndEnds() throws Exception {
+        shareTablesWithBothCheckpoints();
         try (NodeFixture.Node node = start()) {
             // So no table is in a checkpoint yet.
             Trees.remove(directory.resolve("meta/snapshots"));
@@ -119,7 +137,7 @@ class RottenStateTest {
 
     @Test
     void afterAnErrorOfTheDiskAllIsReadOnce() throws Exception {
-        start().close();
+        shareTablesWithBothCheckpoints();
         Path doubt = Files.createFile(directory.resolve("meta/state/doubted"));
         assertStartsWithTheObject();
         assertThat(doubt).doesNotExist();

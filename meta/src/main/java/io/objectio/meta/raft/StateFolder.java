@@ -64,6 +64,12 @@ final class StateFolder<R> {
                     : checkpoints.damage(state).map(damage -> directory + " is damaged (" + damage + ")");
         } catch (IOException | RuntimeException e) {
             state.close();
+            try {
+                // Its own work in the background may have met the damage first.
+                opener.open(directory).close();
+            } catch (IOException damaged) {
+                return restore(directory + " does not open again (" + damaged.getMessage() + ")");
+            }
             throw e;
         }
         if (why.isEmpty()) {

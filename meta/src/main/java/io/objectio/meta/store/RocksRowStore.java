@@ -220,6 +220,7 @@ public final class RocksRowStore implements RowStore {
         try (Checkpoint checkpoint = Checkpoint.create(database)) {
             checkpoint.createCheckpoint(target.toString());
         } catch (RocksDBException e) {
+            RocksDamage.remember(folder, "taking a checkpoint", e);
             throw new IOException("no checkpoint of " + folder + " in " + target + ": " + e.getMessage(), e);
         }
     }
