@@ -72,7 +72,8 @@ record Mending(List<Path> sources) {
             LogFolder.Segment segment = segments.get(i);
             Predicate<Checkpoints.Checkpoint> covers = checkpoint -> segment.end().filter(end -> end <= checkpoint.position().index())
                     .isPresent();
-            if (!segment(current, segment) && Checkpoints.in(member).list().stream().anyMatch(covers) && checkpoints().anyMatch(covers)) {
+            if (!segment(current, segment) && Checkpoints.in(member).list().stream().anyMatch(covers)
+                    && checkpoints().filter(covers).anyMatch(copy -> Checkpoints.problem(copy).isEmpty())) {
                 for (LogFolder.Segment old : segments.subList(0, i + 1)) {
                     Files.deleteIfExists(old.file());
                     StableFiles.syncNameOf(old.file());

@@ -113,6 +113,12 @@ class MendingTest {
         FolderCopy.mendLog(member, List.of(older));
         assertThat(closed).exists();
 
+        byte[] whole = Files.readAllBytes(rows(latest));
+        Rot.early(rows(latest));
+        FolderCopy.mendLog(member, List.of(latest));
+        assertThat(closed).as("beside a checkpoint that is rotten too").exists();
+        Files.write(rows(latest), whole);
+
         FolderCopy.mendLog(member, List.of(latest));
         try (Members.Member running = Members.startAlone(member)) {
             running.awaitReady();
