@@ -160,6 +160,11 @@ public final class MetaNode implements AutoCloseable {
                 .filter(GroupStatus.Member::healthy).map(GroupStatus.Member::node).collect(Collectors.toSet());
     }
 
+    /** What the scrub has found in its files, for people. Reads nothing. */
+    public Optional<String> damage() {
+        return running.flatMap(now -> now.member().damage());
+    }
+
     /** The last entry of its log. */
     public LogPosition last() { return running().member().self().last(); }
 

@@ -139,8 +139,9 @@ class MetaGroupTest {
             Rot.at(table, Files.size(table) - 1);
         }
 
-        await("the scrubs find them", () -> nodes.stream().allMatch(node -> node.rpc()
-                .call(node.address(), new MetaRequest.GetDigest(), Duration.ofSeconds(20)).join() instanceof MetaResponse.StateDamaged));
+        await("the scrubs find them", () -> nodes.stream().allMatch(node -> ((AdminResponse.MetaStatus) node.rpc()
+                .call(node.address(), new AdminRequest.GetMetaStatus(), Duration.ofSeconds(20)).join()).members().stream()
+                .allMatch(member -> member.damage().isPresent())));
         assertThat(verifyRows()).map(line -> line.split(",", 2)[0]).containsExactlyInAnyOrder("metadata of meta1 is damaged",
                 "metadata of meta2 is damaged", "metadata of meta3 is damaged");
     }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Looks after the metadata members while the store runs: one whose disk is gone or that has failed is stopped, starts again when its disk is back, and is
- * made anew on another disk after a while. So is one whose disk is FAILED or DRAINING, as that is going to be pulled.
+ * made anew on another disk after a while. So is one whose disk is FAILED or DRAINING, as that is going to be pulled, and one whose files have rotted.
  */
 final class MembersCare implements AutoCloseable {
     /** A disk that is away for shorter comes back with its member. */
@@ -86,6 +86,10 @@ final class MembersCare implements AutoCloseable {
             if (hasToMove(member) && canSpare(member)) {
                 leaving.remove(member.node());
                 busy.put(member.node(), threads.submit(() -> leave(member)));
+            } else if (isTheOnlyDamaged(member) && canSpare(member)) {
+                log.warn("metadata member is damaged, and stopped to be made anew node={} folder={}", member.node(), member.folder());
+                refused.add(member.node());
+                busy.put(member.node(), threads.submit(() -> stop(member)));
             }
             return;
         }
@@ -93,6 +97,11 @@ final class MembersCare implements AutoCloseable {
         if (!closing && (before == null || before.isDone())) {
             busy.put(member.node(), threads.submit(() -> mend(member)));
         }
+    }
+
+    /** Beside another damaged one it stays: that one may come to lead, and could not give a newcomer all rows. */
+    private boolean isTheOnlyDamaged(MetadataMember member) {
+        return group.all().stream().filter(any -> any.running().flatMap(MetaNode::damage).isPresent()).toList().equals(List.of(member));
     }
 
     /** One at a time: one that is of no use anyway, or any while all are well. */

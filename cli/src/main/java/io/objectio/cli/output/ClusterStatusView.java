@@ -44,7 +44,7 @@ public record ClusterStatusView(AdminResponse.ClusterStatus status) implements V
         values.put("Groups", Units.count(status.placementGroups()) + " placement groups, " + Units.count(status.writableGroups())
                 + " writable, " + Units.count(status.degradedGroups()) + " degraded");
         values.put("Metadata", status.meta().leader().map(leader -> "led by " + leader).orElse("no leader") + ", "
-                + status.meta().members().stream().filter(AdminResponse.Member::healthy).count() + " of " + status.meta().members().size()
+                + status.meta().members().stream().filter(MetaStatusView::isWell).count() + " of " + status.meta().members().size()
                 + " members healthy");
         values.put("Stored", Units.counted(status.objects(), "object") + " in " + Units.counted(status.buckets(), "bucket") + ", "
                 + Units.bytes(status.bytes()));

@@ -20,16 +20,24 @@ public record MetaStatusView(AdminResponse.MetaStatus status) implements View {
         Table table = new Table().column("NODE", 8).column("ROLE", 11).column("STATE", 9).column("LOG_INDEX", 12).column("BEHIND", 0);
         for (AdminResponse.Member member : status.members()) {
             table.row(
-                    List.of(Cell.of(member.name()), Cell.of(role(member)), Cell.of(state(member), member.healthy() ? Tone.GOOD : Tone.BAD),
+                    List.of(Cell.of(member.name()), Cell.of(role(member)),
+                            Cell.of(state(member), isWell(member) ? Tone.GOOD : Tone.BAD),
                             Cell.of(Units.count(member.logIndex())), Cell.of(behind(member))));
         }
         lines.addAll(table.lines(colour));
         return lines;
     }
 
+    static boolean isWell(AdminResponse.Member member) { return member.healthy() && member.damage().isEmpty(); }
+
     private static String role(AdminResponse.Member member) { return member.leader() ? "Leader" : "Follower"; }
 
-    private static String state(AdminResponse.Member member) { return member.healthy() ? "Healthy" : member.leader() ? "Stalled" : "Down"; }
+    private static String state(AdminResponse.Member member) {
+        if (member.healthy()) {
+            return member.damage().isPresent() ? "Damaged" : "Healthy";
+        }
+        return member.leader() ? "Stalled" : "Down";
+    }
 
     private static String behind(AdminResponse.Member member) {
         String entries = member.leader() ? Units.UNKNOWN : Units.count(member.behind());
@@ -46,7 +54,7 @@ public record MetaStatusView(AdminResponse.MetaStatus status) implements View {
                 status.members().stream()
                         .map(member -> new Fields().put("node", member.name()).put("role", role(member)).put("state", state(member))
                                 .put("log_index", member.logIndex()).put("behind", member.behind())
-                                .put("last_seen_ms", member.lastSeenMillis()))
+                                .put("last_seen_ms", member.lastSeenMillis()).put("damage", member.damage()))
                         .toList());
     }
 

@@ -97,6 +97,12 @@ record Problem(boolean urgent, String what, String next) {
                         + " of " + members + " are left, and "
                         + (spare < 0 ? "nothing can be written." : (spare == 0 ? "none" : spare) + " of them may be lost."),
                         bringBack(member, standalone)));
+            } else if (member.damage().isPresent()) {
+                problems.add(new Problem(false,
+                        "Metadata node " + member.name() + " is damaged, and stops when it needs those rows: " + member.damage().get()
+                                + ".",
+                        (standalone ? "the store makes it anew by itself while all others are well; if they are not" : "make it anew")
+                                + ": docs/operations.md, Metadata nodes"));
             }
         }
     }

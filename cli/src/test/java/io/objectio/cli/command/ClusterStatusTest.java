@@ -186,4 +186,18 @@ class ClusterStatusTest {
         assertThat(statusOfWellNodes(0, false, 12)).isZero();
         assertThat(console.out).contains("Note:       Shards of 12 groups share hosts", "cluster rebalance start");
     }
+
+    @Test
+    void aDamagedMetadataNodeIsNotCalledHealthy() {
+        AdminResponse.MetaStatus meta = new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5,
+                List.of(new AdminResponse.Member("meta1", true, true, 9, Optional.empty(), Optional.empty(),
+                        Optional.of("7.sst cannot be read"))));
+        console.store.answer(new AdminRequest.GetMetaStatus(), meta);
+        assertThat(console.ask("meta", "status")).isZero();
+        assertThat(console.out).contains("meta1   Leader     Damaged");
+
+        status(new AdminResponse.ClusterStatus("0123", allUp(), eightDisks(DiskState.HEALTHY), meta, 16, 16, 0, 3, 1234, 1000,
+                List.of(1500L, 0L, 0L), 0, false, Optional.empty(), false, 0));
+        assertThat(console.out).contains("YELLOW", "0 of 1 members healthy", "meta1 is damaged", "7.sst cannot be read", "make it anew");
+    }
 }

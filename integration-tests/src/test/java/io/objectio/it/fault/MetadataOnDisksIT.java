@@ -1,9 +1,9 @@
 package io.objectio.it.fault;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.objectio.common.files.Rot;
 import io.objectio.common.files.Trees;
 import io.objectio.it.cluster.Clients;
 import io.objectio.it.cluster.Deterministic;
@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -108,6 +109,30 @@ class MetadataOnDisksIT {
             assertThat(store.text()).as("started again in the folder that is of no use").doesNotContain("metadata member is back");
             assertThat(OperatorCli.run(store, "meta", "status").out().lines().filter(line -> line.startsWith("meta"))).hasSize(5)
                     .allMatch(line -> line.contains("Healthy"));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("R6: a member with rot that nobody reads is made anew without being asked")
+    void replacesAMemberWhoseTableHasRotted() throws Exception {
+        Path data = folder.resolve("data");
+        try (StandaloneProcess store = StandaloneProcess.start(data, "--meta-members", "5"); S3Client client = Clients.aws(store)) {
+            client.createBucket(request -> request.bucket(BUCKET));
+            put(client, 3);
+            assertThat(store.stop()).as(store.text()).isZero();
+        }
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
+            // The start has taken a checkpoint, and the scrub comes ten seconds later. RocksDB has read the footer for good.
+            Path table = Trees.files(home(data).resolve("snapshots")).stream().filter(file -> file.toString().endsWith(".sst")).findFirst()
+                    .orElseThrow();
+            Rot.at(table, Files.size(table) - 1);
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> store.text().contains("metadata member made anew node=meta5"));
+
+            assertThat(store.text()).containsOnlyOnce("damaged, and stopped");
+            await().atMost(Duration.ofSeconds(20)).until(() -> OperatorCli.verifies(data));
+            readsEverything(client);
         }
     }
 

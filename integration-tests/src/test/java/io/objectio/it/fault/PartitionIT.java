@@ -104,6 +104,25 @@ class PartitionIT {
     }
 
     @Test
+    @DisplayName("R25: a metadata node that was cut off for half a minute counts again in seconds, not when TCP tries next")
+    void aMemberIsBackSoonAfterALongCut() throws Exception {
+        try (DevClusterProcess cluster = DevClusterProcess.start(directory.resolve("cluster"), 1, "--netns", "--meta", "3", "--osd", "1",
+                "--disks", "6")) {
+            String follower = cluster.leader().equals("meta1") ? "meta2" : "meta1";
+            cluster.awaitCaughtUp(follower);
+            cluster.tell("cut", follower);
+            // Linux sends again after 26 s, and then after 53.
+            await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(
+                    () -> assertThat(OperatorCli.run(cluster.data(), "meta", "status").out()).containsPattern("[3-5][0-9]s ago"));
+
+            cluster.tell("mend");
+
+            await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> assertThat(OperatorCli.run(cluster.data(), "meta", "status").out())
+                    .containsPattern(follower + " +Follower +Healthy"));
+        }
+    }
+
+    @Test
     @DisplayName("R25, S19, S36, S47: cuts of every kind leave each answer one that a single copy could have given, and the cluster serves again")
     void everyAnswerIsOneThatASingleCopyCouldHaveGiven() throws Exception {
         try (DevClusterProcess cluster = DevClusterProcess.start(directory.resolve("cluster"), 2, "--netns", "--meta", "3", "--osd", "3",

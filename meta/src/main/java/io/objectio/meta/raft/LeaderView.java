@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
@@ -81,13 +79,13 @@ final class LeaderView<R> {
     private final AtomicLong callIds = new AtomicLong();
     private volatile Optional<ConfigurationSize> size = Optional.empty();
     private volatile boolean cutOff;
+    private final PeerConnections connections;
     private final HungLogs hungLogs;
     private final UnwrittenVote unwrittenVote;
     // Only the watch thread:
     private boolean led;
     private long ledSince;
-    private long leaderlessSince;
-    private Duration patience;
+
     private final Standstill standstill;
     private Optional<Long> endedAt = Optional.empty();
     private CompletableFuture<Void> steppingDown = CompletableFuture.completedFuture(null);
@@ -108,9 +106,10 @@ final class LeaderView<R> {
         this.lastCheckpoint = ticker.nanos();
         this.standstill = new Standstill(ticker.nanos());
         this.ledSince = ticker.nanos();
-        this.leaderlessSince = ticker.nanos();
-        this.patience = timeouts.max().multipliedBy(2);
+        this.connections = new PeerConnections(division, timeouts, ticker.nanos());
     }
+
+    PeerConnections connections() { return connections; }
 
     // ---- proposing
 
@@ -223,7 +222,7 @@ final class LeaderView<R> {
             proposer.failAll(ProposalFailed.Code.NOT_LEADER, "leadership was lost", leader());
         }
         led = leads;
-        watchVotes(leads);
+        connections.look(leads || leader().isPresent(), ticker.nanos());
         unwrittenVote.look(ticker.nanos());
         long applied = machine.state().applied().index();
         long committed = division.getRaftLog().getLastCommittedIndex();
@@ -279,23 +278,6 @@ final class LeaderView<R> {
         }
         if (silent) {
             proposer.failAll(ProposalFailed.Code.NO_QUORUM, "this leader hears no majority of the members", Optional.empty());
-        }
-    }
-
-    /**
-     * A connection that failed while a member was down is tried again after up to two minutes only, and its vote cannot be asked for until then, though it is
-     * back. Where no leader is found, connections are made anew; less often after the first times, as a new one takes its time on a busy host.
-     */
-    private void watchVotes(boolean leads) {
-        long now = ticker.nanos();
-        if (leads || leader().isPresent()) {
-            leaderlessSince = now;
-            patience = timeouts.max().multipliedBy(2);
-        } else if (now - leaderlessSince > patience.toNanos() && server.getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc) {
-            leaderlessSince = now;
-            patience = Collections.min(List.of(patience.multipliedBy(2), timeouts.max().multipliedBy(8)));
-            division.getRaftConf().getAllPeers().stream().map(RaftPeer::getId).filter(peer -> !peer.equals(server.getId()))
-                    .forEach(peer -> rpc.getProxies().resetProxy(peer));
         }
     }
 

@@ -108,6 +108,8 @@ public final class RaftMember<R> implements AutoCloseable {
         return ready;
     }
 
+    public NodeId node() { return config.node(); }
+
     public ClusterId cluster() { return identity.orElseThrow(() -> new IllegalStateException("not started")).cluster(); }
 
     /** What the scrub has found in the files of this member, for people. Reads nothing. */
@@ -275,6 +277,11 @@ public final class RaftMember<R> implements AutoCloseable {
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException("the log is not applied up to index " + index, e);
         }
+    }
+
+    /** Drops Raft's connections to that node, and what is on its way there; Raft makes new ones. Does not wait. */
+    public void reconnect(String node) {
+        running.ifPresent(now -> now.view().connections().renew(node::equals));
     }
 
     /** For drills. */

@@ -63,7 +63,7 @@ final class AdminService implements AutoCloseable {
     AdminService(MetaServiceConfig config, MetaLog metaLog, FreshReads reads, StateCache cache, Heartbeats heartbeats,
             RepairDesk desk, OrphanSweep orphans, GroupAdmin group, MetaService.Surroundings around) {
         this.group = group;
-        this.groupReport = new GroupReport(() -> metaLog.member().status(), around.rpc());
+        this.groupReport = new GroupReport(() -> metaLog.member().status(), metaLog.watch()::damage, around.rpc());
         this.metaLog = metaLog;
         this.reads = reads;
         this.cache = cache;

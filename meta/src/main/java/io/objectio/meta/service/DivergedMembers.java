@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,22 +30,19 @@ final class DivergedMembers {
     /** A line for people about each. Those that are down or far behind are passed over: {@code meta status} shows them. */
     List<String> find() {
         String self = metaLog.member().self().node();
-        return Stream.concat(metaLog.member().damage().map(problem -> damaged(self, problem)).stream(),
-                metaLog.member().status().members().stream().filter(member -> !member.node().equals(self))
-                        .flatMap(member -> problemOf(member, self).stream()))
+        return metaLog.member().status().members().stream()
+                .flatMap(member -> damageOf(member.node()).or(() -> member.node().equals(self) ? Optional.empty() : problemOf(member, self))
+                        .stream())
                 .map(line -> line + " (operations.md, \"Metadata nodes\")").toList();
     }
 
-    private static String damaged(String node, String problem) {
-        return "metadata of " + node + " is damaged, " + problem + ": make it anew";
+    private Optional<String> damageOf(String node) {
+        return metaLog.watch().damage(node).map(problem -> "metadata of " + node + " is damaged, " + problem + ": make it anew");
     }
 
     private Optional<String> problemOf(GroupStatus.Member member, String self) {
         try {
             Message answer = rpc.call(member.rpcAddress(), new MetaRequest.GetDigest(), PATIENCE).join();
-            if (answer instanceof MetaResponse.StateDamaged(var problem)) {
-                return Optional.of(damaged(member.node(), problem));
-            }
             if (answer instanceof MetaResponse.DigestIs(var index, var theirs)) {
                 metaLog.member().whenApplied(index).copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
                 Optional<Bytes> ours = metaLog.digestAt(index);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What {@code meta status} shows: the leader's word or, without one, what each member says of itself. Threads: any. */
@@ -17,9 +18,11 @@ final class GroupReport {
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(1);
 
     private final Supplier<GroupStatus> group;
+    private final Function<String, Optional<String>> damage;
     private final Rpc rpc;
 
-    GroupReport(Supplier<GroupStatus> group, Rpc rpc) {
+    GroupReport(Supplier<GroupStatus> group, Function<String, Optional<String>> damage, Rpc rpc) {
+        this.damage = damage;
         this.group = group;
         this.rpc = rpc;
     }
@@ -31,7 +34,7 @@ final class GroupReport {
             boolean healthy = member.healthy();
             Optional<Long> behind = member.leader() ? Optional.empty() : Optional.of(Math.max(0, status.committed() - member.logIndex()));
             return new AdminResponse.Member(member.node(), member.leader(), healthy, member.logIndex(), behind,
-                    healthy ? Optional.empty() : Optional.of(member.silentMillis()));
+                    healthy ? Optional.empty() : Optional.of(member.silentMillis()), damage.apply(member.node()));
         }).toList();
         return new AdminResponse.MetaStatus(status.leader(), status.term(), status.committed(), members);
     }
@@ -57,7 +60,7 @@ final class GroupReport {
                 .thenApply(_ -> together(status, answers.stream().map(CompletableFuture::join).toList()));
     }
 
-    private static AdminResponse.MetaStatus together(GroupStatus status, List<Optional<AdminResponse.MetaStatus>> answers) {
+    private AdminResponse.MetaStatus together(GroupStatus status, List<Optional<AdminResponse.MetaStatus>> answers) {
         long committed = answers.stream().flatMap(Optional::stream).mapToLong(AdminResponse.MetaStatus::committed).max()
                 .orElse(status.committed());
         List<AdminResponse.Member> members = new ArrayList<>();
@@ -71,7 +74,7 @@ final class GroupReport {
                             .findFirst());
             long known = index.orElse(status.members().get(i).logIndex());
             members.add(new AdminResponse.Member(node, false, index.isPresent(), known, Optional.of(Math.max(0, committed - known)),
-                    Optional.empty()));
+                    Optional.empty(), damage.apply(node)));
         }
         return new AdminResponse.MetaStatus(Optional.empty(),
                 answers.stream().flatMap(Optional::stream).mapToLong(AdminResponse.MetaStatus::term).max().orElse(status.term()), committed,

@@ -25,15 +25,19 @@ final class MetaLog {
     private final MetaReplica.Opener replica;
     private final CommandClock clock;
     private final TermRounds rounds;
+    private final MemberWatch watch;
 
     MetaLog(RaftMember<MutationAnswer> member, MetaReplica.Opener replica, CommandClock clock, Rpc rpc) {
         this.rounds = new TermRounds(member, rpc);
+        this.watch = new MemberWatch(member.node().name(), member::damage, rpc, member::reconnect);
         this.member = member;
         this.replica = replica;
         this.clock = clock;
     }
 
     RaftMember<MutationAnswer> member() { return member; }
+
+    MemberWatch watch() { return watch; }
 
     /** prepare: adds the time. Everything else is judged in apply. The future may end with {@link ProposalFailed}. */
     CompletableFuture<MutationAnswer> submit(MetaRequest.Submit submit) {
@@ -78,10 +82,6 @@ final class MetaLog {
 
     /** Of the state as it is applied here, whoever leads. */
     MetaResponse digest() {
-        Optional<String> damage = member().damage();
-        if (damage.isPresent()) {
-            return new MetaResponse.StateDamaged(damage.get());
-        }
         try (MetaReader reader = read()) {
             return new MetaResponse.DigestIs(reader.applied().index(), reader.digest());
         }

@@ -79,6 +79,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private final AtomicBoolean lookPending = new AtomicBoolean();
     private final AtomicBoolean workPending = new AtomicBoolean();
     private final CompletableFuture<Void> initialised = new CompletableFuture<>();
+    private volatile List<Scheduler.Cancellable> timers = List.of();
     private volatile boolean closed;
 
     /** What the service needs from the process around it. diskNeeded: why that process cannot do without a disk that has no shards; must not wait. */
@@ -135,11 +136,11 @@ public final class MetaService implements RpcHandler, AutoCloseable {
 
     /** Begins the leader's rounds; the member runs already. */
     public void start() {
-        scheduler.repeat(config.tick(), () -> {
+        timers = List.of(scheduler.repeat(config.tick(), () -> {
             if (!rest.rests(ticker.nanos())) {
                 startRound();
             }
-        });
+        }), scheduler.repeat(MemberWatch.PERIOD, () -> metaLog.watch().ask(metaLog.member().status().members())));
         startRound();
         stateChanged();
     }
@@ -334,6 +335,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        timers.forEach(Scheduler.Cancellable::cancel);
         mapWaiters.all();
         accountWaiters.all();
         work.shutdownNow();

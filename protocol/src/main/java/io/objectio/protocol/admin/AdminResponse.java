@@ -38,8 +38,14 @@ public sealed interface AdminResponse extends Message {
         public MetaStatus { members = List.copyOf(members); }
     }
 
-    /** behind: entries that it lacks; empty for the leader. lastSeenMillis: empty when it is in touch. */
-    record Member(String name, boolean leader, boolean healthy, long logIndex, Optional<Long> behind, Optional<Long> lastSeenMillis) {}
+    /** behind: entries that it lacks; empty for the leader. lastSeenMillis: empty when it is in touch. damage: of its files, for people; it may be healthy all the same, and then counts for a majority. */
+    record Member(String name, boolean leader, boolean healthy, long logIndex, Optional<Long> behind, Optional<Long> lastSeenMillis,
+            Optional<String> damage) {
+        /** One of which no damage is known. */
+        public Member(String name, boolean leader, boolean healthy, long logIndex, Optional<Long> behind, Optional<Long> lastSeenMillis) {
+            this(name, leader, healthy, logIndex, behind, lastSeenMillis, Optional.empty());
+        }
+    }
 
     /**
      * missing.get(n): blobs (as owners count them) with n shards missing, n = 0..m; lost: with fewer than k good. removalStopped: why nothing is

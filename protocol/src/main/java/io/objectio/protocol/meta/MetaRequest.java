@@ -140,8 +140,11 @@ public sealed interface MetaRequest extends Message {
     /** Who this member is and how far it is, whether it leads or not. Answer: MemberIs. */
     record GetMember() implements OfGroup {}
 
-    /** What this member has applied, whether it leads or not. Answer: DigestIs, or StateDamaged. */
+    /** What this member has applied, whether it leads or not. Answer: DigestIs. */
     record GetDigest() implements OfGroup {}
+
+    /** What the scrub has found in the files of this member, whether it leads or not; reads nothing. Answer: DamageIs. */
+    record GetDamage() implements OfGroup {}
 
     /**
      * Part of a disk's inventory: all shards that it has behind after, up to upTo (empty: to the end). Answer: InventoryCompared.

@@ -182,8 +182,8 @@ public sealed interface MetaResponse extends Message {
     /** The hash chain over all that was applied up to the index: equal on all members at the same index. */
     record DigestIs(long index, Bytes digest) implements OfGroup {}
 
-    /** In place of a digest, which would stand for rows that this member cannot read any more. problem: for people. */
-    record StateDamaged(String problem) implements OfGroup {}
+    /** problem: for people; empty where none was found. */
+    record DamageIs(Optional<String> problem) implements OfGroup {}
 
     record SparseBlobs(List<SparseBlob> blobs) implements MetaResponse {
         public SparseBlobs { blobs = List.copyOf(blobs); }

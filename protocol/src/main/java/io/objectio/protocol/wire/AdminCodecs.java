@@ -327,7 +327,8 @@ final class AdminCodecs {
 
     private static void putMember(FieldWriter out, Member member) {
         out.text(member.name()).bool(member.leader()).bool(member.healthy()).i64(member.logIndex())
-                .optional(member.behind(), Fields::putLong).optional(member.lastSeenMillis(), Fields::putLong);
+                .optional(member.behind(), Fields::putLong).optional(member.lastSeenMillis(), Fields::putLong)
+                .optional(member.damage(), FieldWriter::text);
     }
 
     private static Member getMember(FieldReader in) {
@@ -336,7 +337,7 @@ final class AdminCodecs {
         boolean healthy = in.bool();
         long logIndex = in.i64();
         Optional<Long> behind = in.optional(Fields::getLong);
-        return new Member(name, leader, healthy, logIndex, behind, in.optional(Fields::getLong));
+        return new Member(name, leader, healthy, logIndex, behind, in.optional(Fields::getLong), in.optional(FieldReader::text));
     }
 
     private static void putCluster(FieldWriter out, ClusterStatus status) {

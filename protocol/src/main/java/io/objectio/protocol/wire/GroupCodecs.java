@@ -22,6 +22,7 @@ final class GroupCodecs {
             case MetaRequest.Admit _ -> MessageTypes.ADMIT;
             case MetaRequest.GetMember _ -> MessageTypes.GET_MEMBER;
             case MetaRequest.GetDigest _ -> MessageTypes.GET_DIGEST;
+            case MetaRequest.GetDamage _ -> MessageTypes.GET_DAMAGE;
         };
     }
 
@@ -32,7 +33,7 @@ final class GroupCodecs {
                 Fields.putNode(out, node);
                 out.i32(incarnation).text(raftAddress).text(rpcAddress);
             }
-            case MetaRequest.GetMember _,MetaRequest.GetDigest _ -> {
+            case MetaRequest.GetMember _,MetaRequest.GetDigest _,MetaRequest.GetDamage _ -> {
             }
         }
     }
@@ -48,6 +49,7 @@ final class GroupCodecs {
             }
             case MessageTypes.GET_MEMBER -> Optional.of(new MetaRequest.GetMember());
             case MessageTypes.GET_DIGEST -> Optional.of(new MetaRequest.GetDigest());
+            case MessageTypes.GET_DAMAGE -> Optional.of(new MetaRequest.GetDamage());
             default -> Optional.empty();
         };
     }
@@ -57,7 +59,7 @@ final class GroupCodecs {
             case MetaResponse.Invited _ -> MessageTypes.INVITED;
             case MetaResponse.Admitted _ -> MessageTypes.ADMITTED;
             case MetaResponse.MemberIs _ -> MessageTypes.MEMBER_IS;
-            case MetaResponse.StateDamaged _ -> MessageTypes.STATE_DAMAGED;
+            case MetaResponse.DamageIs _ -> MessageTypes.DAMAGE_IS;
             case MetaResponse.DigestIs _ -> MessageTypes.DIGEST_IS;
         };
     }
@@ -72,7 +74,7 @@ final class GroupCodecs {
             }
             case MetaResponse.MemberIs(var group, var generation, var peer, var led, var term, var lastTerm, var lastIndex, var members) ->
                 putGroup(out, group, generation).text(peer).bool(led).i64(term).i64(lastTerm).i64(lastIndex).texts(members);
-            case MetaResponse.StateDamaged(var problem) -> out.text(problem);
+            case MetaResponse.DamageIs(var problem) -> out.optional(problem, FieldWriter::text);
             case MetaResponse.DigestIs(var index, var digest) -> out.i64(index).bytes(digest.toArray());
         }
     }
@@ -86,7 +88,7 @@ final class GroupCodecs {
                 yield Optional.of(new MetaResponse.Invited(cluster, group, generation, in.i32()));
             }
             case MessageTypes.ADMITTED -> Optional.of(new MetaResponse.Admitted());
-            case MessageTypes.STATE_DAMAGED -> Optional.of(new MetaResponse.StateDamaged(in.text()));
+            case MessageTypes.DAMAGE_IS -> Optional.of(new MetaResponse.DamageIs(in.optional(FieldReader::text)));
             case MessageTypes.DIGEST_IS -> Optional.of(new MetaResponse.DigestIs(in.i64(), Bytes.of(in.byteArray())));
             case MessageTypes.MEMBER_IS -> {
                 UUID group = getGroup(in);

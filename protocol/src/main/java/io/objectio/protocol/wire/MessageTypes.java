@@ -68,6 +68,7 @@ final class MessageTypes {
     static final int ADMIT = 0x0362;
     static final int GET_MEMBER = 0x0363;
     static final int GET_DIGEST = 0x0364;
+    static final int GET_DAMAGE = 0x0366;
 
     static final int SUBMITTED = 0x0401;
     static final int META_FAILED = 0x0402;
@@ -96,12 +97,12 @@ final class MessageTypes {
     static final int ADMITTED = 0x0462;
     static final int MEMBER_IS = 0x0463;
     static final int DIGEST_IS = 0x0464;
-    static final int STATE_DAMAGED = 0x0465;
+    static final int DAMAGE_IS = 0x0466;
 
     static final int LIST_OSDS = 0x0501;
     static final int LIST_DISKS = 0x0502;
-    static final int GET_META_STATUS = 0x0503;
-    static final int GET_CLUSTER_STATUS = 0x050b;
+    static final int GET_META_STATUS = 0x050c;
+    static final int GET_CLUSTER_STATUS = 0x050d;
     static final int VERIFY_OBJECT = 0x050a;
     static final int VERIFY_FULL = 0x0506;
     static final int RECONCILE = 0x0509;
@@ -139,8 +140,8 @@ final class MessageTypes {
 
     static final int OSDS_ARE = 0x0601;
     static final int DISKS_ARE = 0x0602;
-    static final int META_STATUS = 0x0603;
-    static final int CLUSTER_STATUS = 0x060b;
+    static final int META_STATUS = 0x060c;
+    static final int CLUSTER_STATUS = 0x060d;
     static final int OBJECT_VERIFIED = 0x060a;
     static final int VERIFIED_PAGE = 0x0606;
     static final int RECONCILED = 0x0609;

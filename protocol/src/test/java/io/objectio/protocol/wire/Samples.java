@@ -102,7 +102,8 @@ final class Samples {
             new DiskPace(150, 90, SyncMethod.FDATASYNC));
     private static final AdminResponse.MetaStatus META = new AdminResponse.MetaStatus(Optional.of("meta1"), 3, 1234,
             List.of(new AdminResponse.Member("meta1", true, true, 1234, Optional.empty(), Optional.empty()),
-                    new AdminResponse.Member("meta2", false, false, 1200, Optional.of(34L), Optional.of(5000L))));
+                    new AdminResponse.Member("meta2", false, false, 1200, Optional.of(34L), Optional.of(5000L),
+                            Optional.of("000007.sst cannot be read"))));
 
     private static final OsdResponse.ScrubStatus SCRUB = new OsdResponse.ScrubStatus(true, false, Optional.of(TIME), Optional.empty(), 5, 6,
             7,
@@ -293,7 +294,7 @@ final class Samples {
         return List.of(new MetaRequest.Invite(node), new MetaRequest.Admit(node, 3, "10.0.0.2:9103", "10.0.0.2:9101"),
                 new MetaRequest.GetMember(), new MetaResponse.Invited(new ClusterId(1, 2), new UUID(3, 4), 2, 5),
                 new MetaResponse.Admitted(), new MetaRequest.GetDigest(), new MetaResponse.DigestIs(7, Bytes.of(new byte[]{1, 2})),
-                new MetaResponse.StateDamaged("000007.sst cannot be read"),
+                new MetaRequest.GetDamage(), new MetaResponse.DamageIs(Optional.of("000007.sst cannot be read")),
                 new MetaResponse.MemberIs(new UUID(3, 4), 2, "meta2@5", true, 42, 41, 1_000, List.of("meta1@1", "meta2@5")),
                 new AdminRequest.AddPeer("meta2:9101"),
                 new AdminRequest.RemovePeer(node),
