@@ -42,7 +42,7 @@ final class FollowerInbox {
 
     CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         refuseIfForAnother(request.getServerRequest());
-        RaftServer.Division division = server.getDivision(RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId()));
+        RaftServer.Division division = division(request.getServerRequest());
         return request.getEntriesCount() == 0 ? heartbeat(request, division.getRaftLog()) : batch(request, division);
     }
 
@@ -60,7 +60,26 @@ final class FollowerInbox {
     synchronized InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
         refuseIfForAnother(request.getServerRequest());
         awaitWritten();
-        return server.installSnapshot(request);
+        RaftServer.Division division = division(request.getServerRequest());
+        LogStateMachine<?> machine = (LogStateMachine<?>) division.getStateMachine();
+        if (machine.paused()) {
+            throw new IOException(server.getId() + " still opens the snapshot before");
+        }
+        if (request.getSnapshotChunk().getRequestIndex() == 0 && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
+            machine.incoming().clear();
+        }
+        try {
+            return server.installSnapshot(request);
+        } catch (IOException | RuntimeException e) {
+            if (machine.paused()) {
+                machine.installFailed(e);
+            }
+            throw e;
+        }
+    }
+
+    private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
+        return server.getDivision(RaftGroupId.valueOf(request.getRaftGroupId().getId()));
     }
 
     /** A leader counts an acknowledgement for whom it has called, and the lives of a node share an address. */

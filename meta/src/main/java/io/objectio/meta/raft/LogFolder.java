@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Judges Ratis' folder against the guard before Ratis opens it, because Ratis starts with a log that was cut or lost, and votes.
  *
- * <p>Two things are mended. Bad bytes at the very end of the open segment, with no whole entry behind them and nothing at or above the
- * guard's mark lost, are an append that was never synced and so never acknowledged; they are cut away. And a vote file of an older term, after a
+ * <p>Three things are mended. Bad bytes at the very end of the open segment, with no whole entry behind them and nothing at or above the
+ * guard's mark lost, are an append that was never synced and so never acknowledged; they are cut away. Segments that a leader's snapshot has replaced go, if a crash has left them. And a vote file of an older term, after a
  * stop that was not clean, is renewed. Everything else refuses the start.
  *
  * <p>Ratis counts whatever it finds as synced, though a process that was killed may have left it in the page cache alone. So that is synced here.
@@ -68,7 +68,9 @@ final class LogFolder {
         LogPosition first = LogPosition.NONE;
         LogPosition last = LogPosition.NONE;
         LogPosition atGuard = LogPosition.NONE;
-        List<Segment> segments = segments(current);
+        List<Segment> all = segments(current);
+        List<Segment> replaced = replaced(all);
+        List<Segment> segments = all.subList(replaced.size(), all.size());
         Optional<SegmentScan> torn = Optional.empty();
         Optional<SegmentScan> open = Optional.empty();
         for (int i = 0; i < segments.size(); i++) {
@@ -98,6 +100,7 @@ final class LogFolder {
         if (voted < known) {
             renewVote(voted, known);
         }
+        drop(replaced);
         if (torn.isPresent()) {
             cut(torn.get());
         }
@@ -106,6 +109,30 @@ final class LogFolder {
             StableFiles.syncDirectory(current);
         }
         return summary;
+    }
+
+    /** The first ones, up to a gap or an end in front of the installed snapshot. Ratis would go on in an open one of these, and could never append again. */
+    private List<Segment> replaced(List<Segment> segments) throws IOException, StartRefused {
+        long installed = guard.installed().index();
+        int count = 0;
+        for (int i = 0; i < segments.size() && segments.get(i).start() <= installed && installed <= applied.index(); i++) {
+            SegmentScan scan = SegmentScan.read(segments.get(i).file());
+            // Damage must not pass for an end.
+            tornOrRefuse(segments.get(i), scan);
+            long next = segments.get(i).start() + scan.positions().size();
+            if (next <= installed && (i == segments.size() - 1 || segments.get(i + 1).start() > next)) {
+                count = i + 1;
+            }
+        }
+        return segments.subList(0, count);
+    }
+
+    private void drop(List<Segment> replaced) throws IOException {
+        for (Segment segment : replaced) {
+            log.warn("log segment dropped, a snapshot stands for it file={} snapshot={}", segment.file(), guard.installed());
+            Files.delete(segment.file());
+            StableFiles.syncDirectory(current);
+        }
     }
 
     /** Syncs the last segment of a closed log, and the names beside it, and says where the log ends; empty if it does not end cleanly. */

@@ -5,9 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,14 +23,12 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +80,7 @@ final class LogStateMachine<R> extends BaseStateMachine {
         this.leaderReady = leaderReady;
         this.latest = state.applied().index() < 0 ? Optional.empty() : Optional.of(folder.checkpoints().take(state));
         folder.checkpoints().retain(KEPT_CHECKPOINTS);
+        incoming().clear();
         this.progress = new Progress(state.applied().index());
         this.applier = newApplier(state);
         this.handedOver = state.applied().index();
@@ -232,22 +229,7 @@ final class LogStateMachine<R> extends BaseStateMachine {
     }
 
     @Override
-    public @Nullable SnapshotInfo getLatestSnapshot() {
-        Optional<Checkpoints.Checkpoint> checkpoint = latest;
-        if (checkpoint.isEmpty()) {
-            return null;
-        }
-        try {
-            List<FileInfo> files = new ArrayList<>();
-            for (Path file : StableFiles.list(checkpoint.get().directory())) {
-                files.add(new FileInfo(file, null));
-            }
-            return new FileListSnapshotInfo(files, termIndex(checkpoint.get().position()));
-        } catch (IOException e) {
-            log.error("checkpoint cannot be listed directory={}", checkpoint.get().directory(), e);
-            return null;
-        }
-    }
+    public @Nullable SnapshotInfo getLatestSnapshot() { return latest.map(OutgoingSnapshot::new).orElse(null); }
 
     @Override
     public StateMachineStorage getStateMachineStorage() {
@@ -267,7 +249,7 @@ final class LogStateMachine<R> extends BaseStateMachine {
             }
 
             @Override
-            public File getSnapshotDir() { return folder.checkpoints().root().toFile(); }
+            public File getSnapshotDir() { return folder.checkpoints().root().toAbsolutePath().toFile(); }
 
             @Override
             public File getTmpDir() { return folder.checkpoints().scratch().toFile(); }
@@ -281,10 +263,7 @@ final class LogStateMachine<R> extends BaseStateMachine {
     @Override
     public void pause() {
         try {
-            Path received = newestReceived();
-            LogPosition position = verifyReceived(received);
-            Checkpoints.syncTree(received);
-            guard.installed(position);
+            guard.installed(incoming().accept());
         } catch (IOException e) {
             throw new IllegalStateException("the snapshot of the leader is refused: " + e.getMessage(), e);
         }
@@ -298,34 +277,16 @@ final class LogStateMachine<R> extends BaseStateMachine {
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
-    private Path newestReceived() throws IOException {
-        List<Path> received = new ArrayList<>();
-        for (Path directory : StableFiles.list(folder.checkpoints().scratch())) {
-            if (directory.getFileName().toString().startsWith("snapshot-")) {
-                received.add(directory);
-            }
-        }
-        received.sort(Comparator.comparingLong((Path directory) -> directory.toFile().lastModified()));
-        if (received.isEmpty()) {
-            throw new IOException("there is none in " + folder.checkpoints().scratch());
-        }
-        for (Path older : received.subList(0, received.size() - 1)) {
-            StableFiles.deleteTree(older);
-        }
-        return received.getLast();
+    IncomingSnapshot incoming() { return new IncomingSnapshot(folder.checkpoints()); }
+
+    /** Is the state closed, for a snapshot to take its place? */
+    boolean paused() {
+        return getLifeCycleState() == LifeCycle.State.PAUSED || getLifeCycleState() == LifeCycle.State.PAUSING;
     }
 
-    private static LogPosition verifyReceived(Path received) throws IOException {
-        List<Checkpoints.Checkpoint> inside = new Checkpoints(received, received).list();
-        if (inside.size() != 1) {
-            throw new IOException(received + " holds " + inside.size() + " checkpoints, expected is one");
-        }
-        Checkpoints.Checkpoint checkpoint = inside.getFirst();
-        Optional<String> problem = Checkpoints.problem(checkpoint);
-        if (problem.isPresent()) {
-            throw new IOException(problem.get());
-        }
-        return checkpoint.position();
+    /** Ratis has paused the state and will never open it again. */
+    void installFailed(Exception cause) {
+        faults.fault("the snapshot of the leader could not be put in place", cause);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.objectio.meta.raft;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
@@ -38,11 +39,17 @@ final class PeerConnections {
         }
     }
 
-    /** What is on its way to these nodes fails, and Raft sends it again. Any thread. */
-    void renew(Predicate<String> nodes) {
+    /** A follower that answers is left alone: it may be getting a snapshot, and Ratis needs 24 s to give one up. Any thread. */
+    void reachedAgain(String node) {
+        Map<String, Long> silent = Followers.silentMillis(division);
+        renew(peer -> Identity.nodeName(peer).equals(node) && silent.getOrDefault(peer, Long.MAX_VALUE) > GroupStatus.SILENT_MILLIS);
+    }
+
+    /** What is on its way to these fails, and Raft sends it again. */
+    private void renew(Predicate<String> peers) {
         var rpc = (RaftServerRpcWithProxy<?, ?>) division.getRaftServer().getServerRpc();
         division.getRaftConf().getAllPeers().stream().map(RaftPeer::getId)
-                .filter(peer -> !peer.equals(division.getId()) && nodes.test(Identity.nodeName(peer.toString())))
+                .filter(peer -> !peer.equals(division.getId()) && peers.test(peer.toString()))
                 .forEach(peer -> Thread.ofVirtual().name("meta-reconnect").start(() -> {
                     // Otherwise Ratis gives the calls on each old connection three more seconds.
                     Thread.currentThread().interrupt();

@@ -279,9 +279,14 @@ public final class RaftMember<R> implements AutoCloseable {
         }
     }
 
-    /** Drops Raft's connections to that node, and what is on its way there; Raft makes new ones. Does not wait. */
+    /** That node can be reached again: Raft gets new connections there, unless it has found it already. Does not wait. */
     public void reconnect(String node) {
-        running.ifPresent(now -> now.view().connections().renew(node::equals));
+        running.ifPresent(now -> now.view().connections().reachedAgain(node));
+    }
+
+    /** Is the state closed for a moment, as a leader's snapshot takes its place? */
+    public boolean installs() {
+        return running().machine().paused();
     }
 
     /** For drills. */

@@ -309,9 +309,12 @@ public final class MetaService implements RpcHandler, AutoCloseable {
 
     private void round() {
         workPending.set(false);
+        if (closed || metaLog.member().installs()) {
+            return;
+        }
         rest.begins();
         try {
-            if (!closed && leaderWork.round() && !initialised.isDone()) {
+            if (leaderWork.round() && !initialised.isDone()) {
                 initialised.complete(null);
             }
             rest.ended(leaderWork.idle(), ticker.nanos());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.objectio.common.files.Rot;
 import io.objectio.common.lifecycle.StartRefused;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
@@ -271,5 +272,16 @@ class LogFolderTest {
         Guard guard = new Guard(new UUID(1, 2), "meta1@1", last(), new LogPosition(last().term(), last().index() + 100), last().term(),
                 false);
         assertThatCode(() -> new LogFolder(group, guard, guard.installed(), false).check()).doesNotThrowAnyException();
+    }
+
+    @Test
+    void dropsNoSegmentThatMayReachBeyondTheInstalledSnapshot() throws Exception {
+        LogPosition installed = positions.get(6);
+        Guard guard = new Guard(new UUID(1, 2), "meta1@1", positions.get(1), installed, last().term(), false);
+        open(segment);
+        assertThat(check(guard, installed).last()).isEqualTo(last());
+
+        Rot.at(open(segment), ends[2] + 5);
+        assertThatThrownBy(() -> check(guard, installed)).isInstanceOf(StartRefused.class).hasMessageContaining("behind the damage");
     }
 }

@@ -1,30 +1,37 @@
 package io.objectio.meta.raft;
 
-import java.util.UUID;
-import org.apache.ratis.protocol.ClientId;
 import io.objectio.protocol.wire.FieldWriter;
-import java.util.List;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.protocol.RaftPeer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
-import org.apache.ratis.proto.RaftProtos.TermIndexProto;
-import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
 
 /** Says to a real member what leaders and candidates say, message by message, over its port. All terms are led by meta2. */
 final class ScriptedLeader implements AutoCloseable {
@@ -70,6 +77,23 @@ final class ScriptedLeader implements AutoCloseable {
         RaftServerProtocolServiceGrpc.newStub(channel).requestVote(RequestVoteRequestProto.newBuilder().setServerRequest(envelope)
                 .setCandidateTerm(term).setCandidateLastEntry(position(last)).build(), reply);
         return reply;
+    }
+
+    /** Sends the first files of a checkpoint, each on a stream of its own, and waits for the answers. */
+    void install(Checkpoints.Checkpoint checkpoint, int count) throws IOException {
+        List<Path> files = StableFiles.list(checkpoint.directory());
+        SnapshotChunkProto.Builder chunk = SnapshotChunkProto.newBuilder().setRequestId(UUID.randomUUID().toString())
+                .setTermIndex(new OutgoingSnapshot(checkpoint).getTermIndex().toProto());
+        for (int i = 0; i < Math.min(count, files.size()); i++) {
+            byte[] bytes = Files.readAllBytes(files.get(i));
+            chunk.setRequestIndex(i).setDone(i == files.size() - 1).clearFileChunks().addFileChunks(FileChunkProto.newBuilder()
+                    .setFilename("sm/" + checkpoint.directory().getFileName() + "/" + files.get(i).getFileName()).setDone(true)
+                    .setData(ByteString.copyFrom(bytes)).setFileDigest(ByteString.copyFrom(MD5FileUtil.newMD5().digest(bytes))));
+            Reply<InstallSnapshotReplyProto> reply = new Reply<>();
+            RaftServerProtocolServiceGrpc.newStub(channel).installSnapshot(reply).onNext(InstallSnapshotRequestProto.newBuilder()
+                    .setServerRequest(envelope).setLeaderTerm(checkpoint.position().term()).setSnapshotChunk(chunk).build());
+            reply.join();
+        }
     }
 
     private static TermIndexProto position(LogEntryProto entry) { return TermIndex.valueOf(entry).toProto(); }

@@ -4,6 +4,7 @@ import io.objectio.common.checksum.Crc;
 import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.FieldWriter;
 import io.objectio.protocol.wire.WireException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ final class TestState implements ReplicatedState<Long> {
     /** Where it stood when it was first told to rest. */
     final CompletableFuture<LogPosition> rested = new CompletableFuture<>();
 
+    volatile Closeable beforeClose = () -> {};
     private final Path directory;
     private final List<String> commands = new ArrayList<>();
     private volatile LogPosition applied = LogPosition.NONE;
@@ -129,5 +131,5 @@ final class TestState implements ReplicatedState<Long> {
     }
 
     @Override
-    public void close() throws IOException {}
+    public void close() throws IOException { beforeClose.close(); }
 }
