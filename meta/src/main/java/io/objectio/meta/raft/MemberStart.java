@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -210,14 +211,18 @@ final class MemberStart<R> {
 
     private RaftServer build(MemberFolder folder, Identity self, RaftGroupId groupId, List<RaftPeer> peers, LogStateMachine<R> machine)
             throws IOException {
+        RaftProperties properties = RaftSettings.properties(folder.raft(), config.bindHost(), config.port(), config.timeouts(),
+                peers.size() == 1);
         try {
             return RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(self.peerName()))
-                    .setGroup(RaftGroup.valueOf(groupId, peers)).setOption(RaftStorage.StartupOption.RECOVER).setStateMachine(machine)
+                    .setGroup(RaftGroup.valueOf(groupId, peers)).setOption(RaftStorage.StartupOption.RECOVER)
+                    .setStateMachineRegistry(_ -> {
+                        RaftSettings.beforeDivision(properties);
+                        return machine;
+                    })
                     .setThreadGroup(RatisExits.threads(self.peerName(), machine::endWanted))
                     .setParameters(RaftSettings.parameters(config.tls(), partition))
-                    .setProperties(
-                            RaftSettings.properties(folder.raft(), config.bindHost(), config.port(), config.timeouts(), peers.size() == 1))
-                    .build();
+                    .setProperties(properties).build();
         } catch (IOException | RuntimeException e) {
             // Nobody else would: the state stays locked for whoever tries again in this process.
             machine.closing();

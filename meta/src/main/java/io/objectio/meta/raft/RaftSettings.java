@@ -112,13 +112,20 @@ final class RaftSettings {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, alone ? TimeDuration.valueOf(20, TimeUnit.MILLISECONDS) : min);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, alone ? TimeDuration.valueOf(40, TimeUnit.MILLISECONDS) : max);
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-        // The default keeps a node out of elections for 10 s after it lost its majority. A lone member has none to lose, and a pause of the JVM
-        // is no reason for it to stop leading: on a busy machine it would go without a leader again and again.
+        // To the server this is the pause of the JVM after which a leader steps down. A lone member on a busy machine would do so again and again.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, alone ? NEVER : max);
         // Only raises alarms.
         RaftServerConfigKeys.Rpc.setSlownessTimeout(properties, TimeDuration.valueOf(10, TimeUnit.SECONDS));
         // By default a process that stood still for 60 s goes on with a closed server. Raft bears a pause: whoever slept follows again.
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
+    }
+
+    /**
+     * Between the making of the server and that of its division, which read one key with two meanings. To the division it is how long a leader that lost its majority stays
+     * out of elections: never for good, as a lone member may get company.
+     */
+    static void beforeDivision(RaftProperties properties) {
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, RaftServerConfigKeys.Rpc.timeoutMax(properties));
     }
 
     private static void limits(RaftProperties properties) {

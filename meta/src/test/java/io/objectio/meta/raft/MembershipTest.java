@@ -88,6 +88,22 @@ class MembershipTest {
     }
 
     @Test
+    @DisplayName("S47: the member that began alone stands for election again after it has lost its majority")
+    void theFirstMemberLeadsAgainWhereOnlyItCan() throws Exception {
+        RaftMemberConfig.Peer peer = Members.peer("meta2");
+        Members.Member second = join(peer, directory);
+        members.remove(second);
+        second.raft().running().server().getServerRpc().close();
+        var _ = first.put("only here");
+        second.close();
+        Members.await("it steps down", () -> !first.raft().status().leading());
+
+        members.add(Members.start(Members.config(directory, peer, new RaftMemberConfig.Begin.Not(), TIMEOUTS)));
+
+        assertThat(leader().putNow("with both")).isGreaterThan(50);
+    }
+
+    @Test
     void takesInTwoThatComeAtTheSameTime() throws Exception {
         List<CompletableFuture<Void>> taken = new ArrayList<>();
         for (String name : List.of("meta2", "meta3")) {
