@@ -12,6 +12,7 @@ import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,7 +176,7 @@ public final class Joining implements AutoCloseable {
     /** Returns when the node is in the group, or when this was closed. */
     public void join(MetaNode node, RaftMemberConfig.Peer self) throws InterruptedException {
         MetaRequest wish = new MetaRequest.Admit(self.node(), node.incarnation(), self.address(), self.rpcAddress());
-        String last = "";
+        Map<String, String> said = new HashMap<>();
         for (int i = 0; !node.isMember(); i++) {
             String address = addresses.get(i % addresses.size());
             String why;
@@ -189,9 +190,8 @@ public final class Joining implements AutoCloseable {
             } catch (ExecutionException e) {
                 why = String.valueOf(e.getMessage());
             }
-            if (!why.equals(last)) {
+            if (!why.equals(said.put(address, why))) {
                 log.info("not taken in yet, asking on address={} cause=\"{}\"", address, why);
-                last = why;
             }
             if (closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
                 return;

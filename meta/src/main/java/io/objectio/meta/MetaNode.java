@@ -118,7 +118,7 @@ public final class MetaNode implements AutoCloseable {
     }
 
     /** In the group, as far as it knows. */
-    public boolean isMember() { return running().member().isMember(); }
+    public boolean isMember() { return running.filter(now -> now.member().isMember()).isPresent(); }
 
     /** Was it in the group, and is not any more? */
     public boolean isRemoved() {

@@ -100,7 +100,7 @@ public record ClusterStatusView(AdminResponse.ClusterStatus status) implements V
                 .put("problems", Problem.of(status).stream().map(Problem::json).toList())
                 .put("osds", status.osds().stream().map(OsdListView::fields).toList())
                 .put("disks", status.disks().stream().map(DiskStatusView::fields).toList())
-                .put("meta", MetaStatusView.fields(status.meta()))
+                .put("meta", new MetaStatusView(status.meta()).json())
                 .put("placement_groups", status.placementGroups()).put("writable_groups", status.writableGroups())
                 .put("degraded_groups", status.degradedGroups()).put("buckets", status.buckets()).put("objects", status.objects())
                 .put("bytes", status.bytes()).putNumbers("blobs_by_missing_shards", status.missing()).put("blobs_lost", status.lost())

@@ -24,6 +24,9 @@ public record MetaStatusView(AdminResponse.MetaStatus status) implements View {
                             Cell.of(state(member), isWell(member) ? Tone.GOOD : Tone.BAD),
                             Cell.of(Units.count(member.logIndex())), Cell.of(behind(member))));
         }
+        status.syncing().stream().filter(node -> status.members().stream().noneMatch(member -> member.name().equals(node)))
+                .forEach(node -> table.row(List.of(Cell.of(node), Cell.of("Joining"), Cell.of("Syncing", Tone.BAD), Cell.of(Units.UNKNOWN),
+                        Cell.of(Units.UNKNOWN))));
         lines.addAll(table.lines(colour));
         return lines;
     }
@@ -32,7 +35,10 @@ public record MetaStatusView(AdminResponse.MetaStatus status) implements View {
 
     private static String role(AdminResponse.Member member) { return member.leader() ? "Leader" : "Follower"; }
 
-    private static String state(AdminResponse.Member member) {
+    private String state(AdminResponse.Member member) {
+        if (status.syncing().contains(member.name())) {
+            return "Syncing";
+        }
         if (member.healthy()) {
             return member.damage().isPresent() ? "Damaged" : "Healthy";
         }
@@ -47,15 +53,14 @@ public record MetaStatusView(AdminResponse.MetaStatus status) implements View {
     }
 
     @Override
-    public Fields json() { return fields(status); }
-
-    static Fields fields(AdminResponse.MetaStatus status) {
+    public Fields json() {
         return new Fields().put("leader", status.leader()).put("term", status.term()).put("committed", status.committed()).put("members",
                 status.members().stream()
                         .map(member -> new Fields().put("node", member.name()).put("role", role(member)).put("state", state(member))
                                 .put("log_index", member.logIndex()).put("behind", member.behind())
                                 .put("last_seen_ms", member.lastSeenMillis()).put("damage", member.damage()))
-                        .toList());
+                        .toList())
+                .putTexts("syncing", status.syncing());
     }
 
     @Override

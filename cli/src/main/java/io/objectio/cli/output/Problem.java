@@ -86,12 +86,16 @@ record Problem(boolean urgent, String what, String next) {
         int members = meta.members().size();
         long healthy = meta.members().stream().filter(Member::healthy).count();
         long spare = healthy - (members / 2 + 1);
+        meta.syncing()
+                .forEach(node -> problems
+                        .add(new Problem(spare < 0, "Metadata node " + node + " is getting its copy, and does not count until it has all.",
+                                "let it and the leader run, or it begins again: objectio-cli meta status")));
         for (Member member : meta.members()) {
             if (!member.healthy() && member.leader()) {
                 problems.add(
                         new Problem(true, "Metadata node " + member.name() + " leads and cannot write its log: nothing can be written.",
                                 "its disk hangs; look at the kernel's messages: dmesg"));
-            } else if (!member.healthy()) {
+            } else if (!member.healthy() && !meta.syncing().contains(member.name())) {
                 problems.add(new Problem(spare < 0, "Metadata node " + member.name() + " is down"
                         + member.lastSeenMillis().map(millis -> ", last seen " + Units.largest(millis) + " ago").orElse("") + ": " + healthy
                         + " of " + members + " are left, and "

@@ -119,8 +119,7 @@ class ClusterStatusTest {
         assertThat(console.ask("meta", "status")).isEqualTo(8);
         assertThat(console.out).contains("meta1   Leader     Stalled");
 
-        status(new AdminResponse.ClusterStatus("0123", allUp(), eightDisks(DiskState.HEALTHY), meta, 16, 16, 0, 3, 1234, 1000,
-                List.of(1500L, 0L, 0L), 0, false, Optional.empty(), false, 0));
+        statusWith(meta);
         assertThat(console.out).contains("RED", "meta1 leads and cannot write its log");
     }
 
@@ -196,8 +195,24 @@ class ClusterStatusTest {
         assertThat(console.ask("meta", "status")).isZero();
         assertThat(console.out).contains("meta1   Leader     Damaged");
 
+        statusWith(meta);
+        assertThat(console.out).contains("YELLOW", "0 of 1 members healthy", "meta1 is damaged", "7.sst cannot be read", "make it anew");
+    }
+
+    @Test
+    void aMetadataNodeThatGetsItsCopyIsNeitherHiddenNorCalledDown() {
+        AdminResponse.MetaStatus meta = new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5,
+                cluster(allUp(), List.of(), false, List.of(), 0).meta().members(), List.of("meta3", "meta4"));
+        console.store.answer(new AdminRequest.GetMetaStatus(), meta);
+        assertThat(console.ask("meta", "status")).isZero();
+        assertThat(console.out).contains("meta3   Follower   Syncing", "meta4   Joining    Syncing");
+
+        statusWith(meta);
+        assertThat(console.out).contains("YELLOW", "meta3 is getting its copy", "meta4 is getting").doesNotContain("start it again");
+    }
+
+    private void statusWith(AdminResponse.MetaStatus meta) {
         status(new AdminResponse.ClusterStatus("0123", allUp(), eightDisks(DiskState.HEALTHY), meta, 16, 16, 0, 3, 1234, 1000,
                 List.of(1500L, 0L, 0L), 0, false, Optional.empty(), false, 0));
-        assertThat(console.out).contains("YELLOW", "0 of 1 members healthy", "meta1 is damaged", "7.sst cannot be read", "make it anew");
     }
 }

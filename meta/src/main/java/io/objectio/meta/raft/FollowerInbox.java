@@ -25,7 +25,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
  * puts it into its log later, and judges other messages in between (decision 0024, {@code FollowerTest}).
  *
  * <p>Only the next batch of the same term may follow one that is being written. Any other batch, a vote and a snapshot wait until all are on the disk. Heartbeats and
- * pre-votes do not wait. An IOException acknowledges nothing, and the sender tries again.
+ * pre-votes do not wait. A batch also waits for the {@link Backlog}. An IOException acknowledges nothing, and the sender tries again.
  *
  * <p>Threads: gRPC's, one for each stream; they do the waiting.
  */
@@ -33,6 +33,7 @@ final class FollowerInbox {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final RaftServer server;
+    private final Backlog backlog = new Backlog();
     /** Ends when all batches that were handed over have ended, well or not. */
     private CompletableFuture<?> written = CompletableFuture.completedFuture(null);
     /** The leader's term and the last index of the batch that was handed over last. */
@@ -43,7 +44,15 @@ final class FollowerInbox {
     CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         refuseIfForAnother(request.getServerRequest());
         RaftServer.Division division = division(request.getServerRequest());
-        return request.getEntriesCount() == 0 ? heartbeat(request, division.getRaftLog()) : batch(request, division);
+        if (request.getEntriesCount() == 0) {
+            return heartbeat(request, division.getRaftLog());
+        }
+        LogStateMachine<?> machine = (LogStateMachine<?>) division.getStateMachine();
+        // Never for what is not committed: that may take this very batch.
+        await(machine.whenApplied(Math.min(backlog.due(machine.state().applied().index()), division.getRaftLog().getLastCommittedIndex())),
+                "applied");
+        backlog.add(request.getEntriesList().getLast().getIndex(), request.getSerializedSize());
+        return batch(request, division);
     }
 
     /** Whoever it was meant for: a vote counts for the one that gave it, and the answer tells a former member that it is out. */
@@ -104,15 +113,27 @@ final class FollowerInbox {
         if (!follows || namesMembers) {
             awaitWritten();
         }
+        int old = Math.clamp(division.getRaftLog().getLastCommittedIndex() - entries.getFirst().getIndex() + 1, 0, entries.size());
+        if (old > 0 && division.getRaftLog().contains(TermIndex.valueOf(entries.get(old - 1)))) {
+            // Ratis would refuse it. The leader then repeats what is on its way, which is refused in turn, and so on to the end of the log.
+            AppendEntriesRequestProto rest = request.toBuilder().setPreviousLog(TermIndex.valueOf(entries.get(old - 1)).toProto())
+                    .clearEntries().addAllEntries(entries.subList(old, entries.size())).build();
+            return old < entries.size() ? batch(rest, division) : passOver(rest);
+        }
         TermIndex last = TermIndex.valueOf(entries.getLast());
         if (last.getIndex() < division.getRaftConf().getLogEntryIndex() && division.getRaftLog().contains(last)) {
             // Nothing new, and Ratis would forget the members named behind it. The batch that has those acknowledges these entries too.
-            return server.appendEntriesAsync(withoutCommit(request, 0)).thenApply(reply -> reply.toBuilder().setIsHearbeat(false).build());
+            return passOver(request);
         }
         if (namesMembers) {
             overwriteFirst(request, division.getRaftLog());
         }
         return handOver(request);
+    }
+
+    /** Neither refuses nor acknowledges its entries. */
+    private CompletableFuture<AppendEntriesReplyProto> passOver(AppendEntriesRequestProto request) throws IOException {
+        return server.appendEntriesAsync(withoutCommit(request, 0)).thenApply(reply -> reply.toBuilder().setIsHearbeat(false).build());
     }
 
     /** Ratis forgets the members named in a batch that truncates its log, so that is done by a batch of its own. */
@@ -140,14 +161,17 @@ final class FollowerInbox {
         return reply;
     }
 
-    private void awaitWritten() throws IOException {
+    private void awaitWritten() throws IOException { await(written, "written"); }
+
+    private void await(CompletableFuture<?> done, String what) throws IOException {
         try {
-            written.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            done.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            throw new IOException(server.getId() + " has not written its log within " + PATIENCE.toSeconds() + " s. Look at its disk.", e);
+            throw new IOException(server.getId() + " has not " + what + " its log within " + PATIENCE.toSeconds() + " s. Look at its disk.",
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while the log of " + server.getId() + " was written", e);
+            throw new IOException("interrupted while the log of " + server.getId() + " was " + what, e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,5 +35,12 @@ final class Followers {
         Map<String, Long> committed = committed(division);
         return IntStream.range(0, matched.length).boxed()
                 .collect(Collectors.toMap(peers::get, i -> Math.max(matched[i], committed.getOrDefault(peers.get(i), -1L))));
+    }
+
+    /** Those that lack the entry of that index, and were heard within that time. */
+    static List<String> behind(RaftServer.Division division, long index, Duration heard) {
+        Map<String, Long> synced = synced(division);
+        return silentMillis(division).entrySet().stream().filter(peer -> peer.getValue() <= heard.toMillis()).map(Map.Entry::getKey)
+                .filter(peer -> synced.getOrDefault(peer, index) < index).toList();
     }
 }

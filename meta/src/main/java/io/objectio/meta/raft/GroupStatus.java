@@ -8,12 +8,17 @@ import java.util.Optional;
  *
  * @param leader    the node that leads, if one is known
  * @param committed index of the last committed entry known here
+ * @param syncing   nodes that get a snapshot or are being taken in; the latter are no members yet
  */
-public record GroupStatus(Optional<String> leader, boolean leading, boolean ready, long term, long committed, List<Member> members) {
+public record GroupStatus(Optional<String> leader, boolean leading, boolean ready, long term, long committed, List<Member> members,
+        List<String> syncing) {
     /** A member that the leader has not heard of for so long is shown as down. */
     public static final long SILENT_MILLIS = 3_000;
 
-    public GroupStatus { members = List.copyOf(members); }
+    public GroupStatus {
+        members = List.copyOf(members);
+        syncing = List.copyOf(syncing);
+    }
 
     /**
      * A member.

@@ -3,8 +3,6 @@ package io.objectio.meta.raft;
 import io.objectio.common.lifecycle.FaultHandler;
 import io.objectio.common.time.Ticker;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,8 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
-import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -25,7 +22,6 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
@@ -57,14 +53,6 @@ final class LeaderView<R> {
     private static final Logger log = LoggerFactory.getLogger(LeaderView.class);
     private static final Duration END_EXPLAINED = Duration.ofSeconds(3);
     private static final Duration HAND_OVER = Duration.ofSeconds(1);
-    private static final Duration SNAPSHOT_AGE = Duration.ofHours(1);
-    static final Duration LOG_SIZE_CHECK = Duration.ofSeconds(10);
-    /**
-     * A member that begins with nothing, or was away for long, gets what lies behind the last checkpoint as log, and holds it in its heap until it is applied:
-     * 450 MB of it were too much for one of 512 MB.
-     */
-    private static final long LOG_SIZE_LIMIT = 128L << 20;
-    private static final Duration CHECKPOINT_TIMEOUT = Duration.ofMinutes(10);
 
     private record ConfigurationSize(RaftConfiguration configuration, int peers) {}
 
@@ -89,8 +77,6 @@ final class LeaderView<R> {
     private final Standstill standstill;
     private Optional<Long> endedAt = Optional.empty();
     private CompletableFuture<Void> steppingDown = CompletableFuture.completedFuture(null);
-    // Only the guard's thread:
-    private long lastCheckpoint;
 
     LeaderView(RaftServer server, RaftServer.Division division, LogStateMachine<R> machine, Membership membership, RaftTimeouts timeouts,
             Ticker ticker, FaultHandler faults) {
@@ -103,7 +89,6 @@ final class LeaderView<R> {
         this.faults = faults;
         this.unwrittenVote = new UnwrittenVote(division, faults, ticker.nanos());
         this.hungLogs = new HungLogs(server.getId().toString(), ticker.nanos());
-        this.lastCheckpoint = ticker.nanos();
         this.standstill = new Standstill(ticker.nanos());
         this.ledSince = ticker.nanos();
         this.connections = new PeerConnections(division, timeouts, ticker.nanos());
@@ -240,6 +225,7 @@ final class LeaderView<R> {
         Map<String, Long> synced = new HashMap<>();
         if (leads) {
             synced.putAll(alone() ? Map.of() : Followers.synced(division));
+            membership.newcomer().ifPresent(synced::remove);
             synced.put(server.getId().toString(), division.getRaftLog().getFlushIndex());
         }
         if (hungLogs.look(ticker.nanos(), last().index(), synced) && steppingDown.isDone()) {
@@ -267,10 +253,10 @@ final class LeaderView<R> {
             ledSince = ticker.nanos();
         }
         if (leads && !alone() && ticker.nanos() - ledSince > timeouts.max().toNanos()) {
-            RoleInfoProto role = division.getInfo().getRoleInfoProto();
-            List<ServerRpcProto> others = role.getLeaderInfo().getFollowerInfoList();
-            long heard = 1 + others.stream().filter(other -> other.getLastRpcElapsedTimeMs() <= timeouts.max().toMillis()).count();
-            silent = role.hasLeaderInfo() && heard * 2 <= others.size() + 1;
+            Map<String, Long> others = Followers.silentMillis(division);
+            membership.newcomer().ifPresent(others::remove);
+            long heard = 1 + others.values().stream().filter(millis -> millis <= timeouts.max().toMillis()).count();
+            silent = heard * 2 <= others.size() + 1;
         }
         if (silent != cutOff) {
             cutOff = silent;
@@ -278,6 +264,10 @@ final class LeaderView<R> {
         }
         if (silent) {
             proposer.failAll(ProposalFailed.Code.NO_QUORUM, "this leader hears no majority of the members", Optional.empty());
+            // While it takes a node in, Ratis does not look for its majority at all.
+            if (membership.newcomer().isPresent() && steppingDown.isDone()) {
+                steppingDown = membership.resign(HAND_OVER);
+            }
         }
     }
 
@@ -289,46 +279,6 @@ final class LeaderView<R> {
             case STANDS -> faults.fault("the metadata state stands at index " + applied + " while " + committed + " is committed",
                     new IllegalStateException("nothing was applied for " + Standstill.PATIENCE));
         }
-    }
-
-    /** On the guard's thread, as it may hang with the disk. */
-    void watchLogSize() {
-        if (!division.getInfo().isAlive()) {
-            return;
-        }
-        long now = ticker.nanos();
-        boolean aged = now - lastCheckpoint > SNAPSHOT_AGE.toNanos();
-        if (aged || logBytes() > LOG_SIZE_LIMIT) {
-            lastCheckpoint = now;
-            var _ = checkpoint().whenComplete((index, failure) -> {
-                if (failure != null) {
-                    log.warn("checkpoint of the metadata failed, tried again later", failure);
-                }
-            });
-        }
-    }
-
-    /** Bytes in the log behind the last checkpoint, roughly: closed segments of before it are purged with it. */
-    private long logBytes() {
-        long bytes = 0;
-        try {
-            for (Path file : StableFiles.list(division.getRaftStorage().getStorageDir().getCurrentDir().toPath())) {
-                bytes += Files.size(file);
-            }
-        } catch (IOException e) {
-            // A segment that is purged or renamed while we look.
-            log.debug("log folder changed while it was measured", e);
-        }
-        return bytes;
-    }
-
-    CompletableFuture<Long> checkpoint() {
-        return server
-                .snapshotManagementAsync(SnapshotManagementRequest.newCreate(client, server.getId(), division.getMemberId().getGroupId(),
-                        callIds.incrementAndGet(), CHECKPOINT_TIMEOUT.toMillis()))
-                .thenCompose(reply -> reply.isSuccess()
-                        ? CompletableFuture.completedFuture(reply.getLogIndex())
-                        : CompletableFuture.failedFuture(reply.getException()));
     }
 
     // ---- status and end
@@ -350,7 +300,16 @@ final class LeaderView<R> {
                             committed.getOrDefault(name, -1L), absent));
         }
         return new GroupStatus(leader, leads, refusal().isEmpty(), division.getInfo().getCurrentTerm(),
-                division.getRaftLog().getLastCommittedIndex(), members);
+                division.getRaftLog().getLastCommittedIndex(), members, syncing());
+    }
+
+    /** The nodes that are sent what they lack and do not count until then: a newcomer, and members that need a snapshot. */
+    private List<String> syncing() {
+        Duration heard = Duration.ofMillis(GroupStatus.SILENT_MILLIS);
+        return Stream.concat(membership.newcomer().filter(Followers.behind(division, Long.MAX_VALUE, heard)::contains).stream(),
+                Followers.behind(division, division.getRaftLog().getStartIndex() - 1, heard).stream()
+                        .filter(peer -> hungLogs.millis(peer, ticker.nanos()) > 0))
+                .map(Identity::nodeName).toList();
     }
 
     private static String address(RaftPeer peer) { return Optional.ofNullable(peer.getClientAddress()).orElse(""); }

@@ -181,15 +181,18 @@ final class MemberStart<R> {
             } catch (IOException e) {
                 throw startFailed(e);
             }
-            Membership membership = new Membership(server, division, self);
+            Membership membership = new Membership(server, division, self, config.timeouts());
             LeaderView<R> view = new LeaderView<>(server, division, machine, membership, config.timeouts(), ticker, faults);
             Proposer<R> proposer = new Proposer<>("meta-propose-" + config.node(), view::append, framing, answers, faults);
             proposer.start();
             guardWatch.soon();
-            guardThread.repeat(LeaderView.LOG_SIZE_CHECK, view::watchLogSize);
+            Checkpointer checkpointer = new Checkpointer(division, ticker);
+            guardThread.repeat(Checkpointer.PERIOD, () -> {
+                var _ = checkpointer.look();
+            });
             watch(view, proposer);
             started = true;
-            return new RunningMember<>(self, folder, guard, machine, server, view, membership, proposer);
+            return new RunningMember<>(self, folder, guard, machine, server, view, membership, proposer, checkpointer);
         } finally {
             if (!started) {
                 machine.closing();

@@ -43,15 +43,19 @@ final class Membership {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final Identity self;
+    private final RaftTimeouts timeouts;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
     private volatile boolean wasMember;
+    /** Whom the last change was to take in. */
+    private volatile Optional<RaftPeerId> added = Optional.empty();
     /** Lives that this process has given out: not every one of them became a member. */
     private final Map<NodeId, Integer> given = new HashMap<>();
     /** Ends when the last change that was begun has ended, well or not. */
     private CompletableFuture<Void> lastChange = CompletableFuture.completedFuture(null);
 
-    Membership(RaftServer server, RaftServer.Division division, Identity self) {
+    Membership(RaftServer server, RaftServer.Division division, Identity self, RaftTimeouts timeouts) {
+        this.timeouts = timeouts;
         this.server = server;
         this.division = division;
         this.self = self;
@@ -179,12 +183,28 @@ final class Membership {
     }
 
     private CompletableFuture<Void> change(List<RaftPeer> next, String what) {
+        Optional<String> newcomer = newcomer();
+        if (newcomer.isPresent()) {
+            giveUpIfGone(newcomer.get(), next);
+            return CompletableFuture.failedFuture(new ProposalFailed(ProposalFailed.Code.BUSY,
+                    newcomer.get() + " is being taken in, and the group changes by one node at a time", Optional.empty()));
+        }
+        added = next.stream().filter(peer -> !peers().contains(peer)).map(RaftPeer::getId).findFirst();
         log.info("metadata group changes: {} members={}", what, next);
         SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
                 .setServersInCurrentConf(List.copyOf(peers())).setServersInNewConf(next)
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET).build();
         return submit(() -> server.setConfigurationAsync(new SetConfigurationRequest(client, server.getId(),
                 division.getMemberId().getGroupId(), callIds.incrementAndGet(), arguments)), what);
+    }
+
+    /** Ratis does so only when nothing is written, and nothing else than the end of a term calls a change off. That is worth it where another one waits. */
+    private void giveUpIfGone(String newcomer, List<RaftPeer> wanted) {
+        long silent = Followers.silentMillis(division).getOrDefault(newcomer, 0L);
+        if (silent > timeouts.newcomer().toMillis() && wanted.stream().noneMatch(peer -> peer.getId().toString().equals(newcomer))) {
+            log.warn("the leader of the metadata steps down to give up a node that was joining peer={} silentMillis={}", newcomer, silent);
+            var _ = handOver(Optional.empty(), ALIVE);
+        }
     }
 
     private interface Call {
@@ -222,5 +242,11 @@ final class Membership {
     private boolean alive(RaftPeer peer) {
         return peer.getId().equals(server.getId())
                 || Followers.silentMillis(division).getOrDefault(peer.getId().toString(), Long.MAX_VALUE) <= ALIVE.toMillis();
+    }
+
+    /** The peer that this leader brings up to date, to take it in afterwards. It has no vote yet. */
+    Optional<String> newcomer() {
+        return added.filter(id -> division.getRaftConf().getPeer(id) == null).map(RaftPeerId::toString)
+                .filter(peer -> Followers.silentMillis(division).containsKey(peer));
     }
 }

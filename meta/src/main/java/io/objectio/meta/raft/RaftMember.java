@@ -294,7 +294,7 @@ public final class RaftMember<R> implements AutoCloseable {
 
     /** Takes a checkpoint now and lets the log before it go. */
     public CompletableFuture<Long> checkpoint() {
-        return running().view().checkpoint();
+        return running().checkpointer().order();
     }
 
     /** Hands leadership over where there is another member, applies what is committed, and marks the stop as clean. */

@@ -24,7 +24,8 @@ final class RaftSettings {
     private static final TimeDuration NEVER = TimeDuration.valueOf(3650, TimeUnit.DAYS);
     /** Four of the steps in which the log takes space. */
     static final long LEAST_FREE_AT_START = 16L << 20;
-    static final long SNAPSHOT_ENTRIES = 100_000;
+    /** Of the log in front of a checkpoint. */
+    static final long KEPT_ENTRIES = 4_000;
 
     private RaftSettings() {}
 
@@ -89,13 +90,13 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setForceSyncNum(properties, 1024);
         // One dead member must not keep every log for ever; one that was away for a moment still catches up by log.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, 4_000);
+        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, KEPT_ENTRIES);
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("4MB"));
     }
 
     private static void snapshots(RaftProperties properties) {
-        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, SNAPSHOT_ENTRIES);
+        // Checkpointer orders them.
+        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         // Whoever asks for one gets one; the default passes over it where fewer than 1,024 entries are new.
         RaftServerConfigKeys.Snapshot.setCreationGap(properties, 1);
         // Our open takes the checkpoint.
@@ -114,6 +115,8 @@ final class RaftSettings {
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
         // To the server this is the pause of the JVM after which a leader steps down. A lone member on a busy machine would do so again and again.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, alone ? NEVER : max);
+        // The default gives a newcomer up after three timeouts, in which no large snapshot is checked.
+        RaftServerConfigKeys.setStagingTimeout(properties, TimeDuration.valueOf(timeouts.newcomer().toMillis(), TimeUnit.MILLISECONDS));
         // Only raises alarms.
         RaftServerConfigKeys.Rpc.setSlownessTimeout(properties, TimeDuration.valueOf(10, TimeUnit.SECONDS));
         // By default a process that stood still for 60 s goes on with a closed server. Raft bears a pause: whoever slept follows again.

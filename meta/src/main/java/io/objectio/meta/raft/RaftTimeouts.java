@@ -13,4 +13,7 @@ public record RaftTimeouts(Duration min, Duration max) {
             throw new IllegalArgumentException("election timeouts must be at least 50 ms, max above min: " + min + ".." + max);
         }
     }
+
+    /** For how long a node that is being taken in may be silent: 12 s by default. */
+    Duration newcomer() { return max.multipliedBy(20); }
 }

@@ -36,7 +36,7 @@ final class GroupReport {
             return new AdminResponse.Member(member.node(), member.leader(), healthy, member.logIndex(), behind,
                     healthy ? Optional.empty() : Optional.of(member.silentMillis()), damage.apply(member.node()));
         }).toList();
-        return new AdminResponse.MetaStatus(status.leader(), status.term(), status.committed(), members);
+        return new AdminResponse.MetaStatus(status.leader(), status.term(), status.committed(), members, status.syncing());
     }
 
     /** For a member that does not lead: the leader's answer, if it gives one soon, or else all that answer by themselves. */

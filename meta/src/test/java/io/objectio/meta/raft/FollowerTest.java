@@ -1,24 +1,26 @@
 package io.objectio.meta.raft;
 
-import java.util.UUID;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.concurrent.TimeoutException;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.io.IOException;
-import org.junit.jupiter.api.AfterEach;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.io.TempDir;
-import java.time.Duration;
-import org.junit.jupiter.api.BeforeEach;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
 import static io.objectio.meta.raft.ScriptedLeader.command;
 import static io.objectio.meta.raft.ScriptedLeader.members;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.LongStream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A follower keeps Raft's promises while its disk is slow and messages come twice, late, or for another. Ratis 3.3.0 alone does not: decision 0024. */
 @Timeout(60)
@@ -108,6 +110,37 @@ class FollowerTest {
         assertThat(queued.get().getMatchIndex()).isEqualTo(2);
         assertThat(vote.get().getServerReply().getSuccess()).isFalse();
         assertThat(leader.askForVote(3, B).get().getServerReply().getSuccess()).isTrue();
+    }
+
+    @Test
+    void takesALongLogNoFasterThanItAppliesIt() throws Exception {
+        String large = "x".repeat(60_000);
+        LogEntryProto last = FIRST;
+        CompletableFuture<?> held;
+        synchronized (follower.state()) {
+            while (last.getIndex() * large.length() < Backlog.BYTES) {
+                LogEntryProto[] batch = LongStream.rangeClosed(last.getIndex() + 1, last.getIndex() + 50)
+                        .mapToObj(index -> command(1, index, large)).toArray(LogEntryProto[]::new);
+                leader.append(1, last.getIndex(), last, batch).get();
+                last = batch[batch.length - 1];
+            }
+            held = unanswered(leader.append(1, last.getIndex(), last, command(1, last.getIndex() + 1, "a")));
+            assertThat(leader.append(1, 0, last).get().getServerReply().getSuccess()).as("a heartbeat").isTrue();
+        }
+
+        assertThat(held).succeedsWithin(Duration.ofSeconds(20));
+    }
+
+    @Test
+    void doesNotSendTheLeaderBackForRepeatingWhatIsCommitted() throws Exception {
+        leader.append(1, 1, FIRST, A).get();
+        appliedUpTo(1);
+
+        assertThat(leader.append(1, 1, FIRST, A).get().getServerReply().getSuccess()).isTrue();
+        assertThat(leader.append(1, 2, FIRST, A, B).get().getMatchIndex()).isEqualTo(2);
+        assertThat(appliedUpTo(2)).containsExactly("a", "b");
+        leader.append(2, 2, B).get();
+        assertThat(leader.append(1, 2, FIRST, A).get().getServerReply().getSuccess()).as("of a former term").isFalse();
     }
 
     @Test

@@ -33,7 +33,7 @@ class GroupReportTest {
 
     private static GroupStatus follower(Optional<String> leader) {
         return new GroupStatus(leader, false, false, 7, 40,
-                List.of(member("meta1", leader), member("meta2", leader), member("meta3", leader)));
+                List.of(member("meta1", leader), member("meta2", leader), member("meta3", leader)), List.of());
     }
 
     private static GroupStatus.Member member(String name, Optional<String> leader) {

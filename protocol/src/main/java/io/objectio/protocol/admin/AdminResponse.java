@@ -34,8 +34,18 @@ public sealed interface AdminResponse extends Message {
             Optional<Long> objects,
             long errors, String errorText, DiskPace pace) {}
 
-    record MetaStatus(Optional<String> leader, long term, long committed, List<Member> members) implements AdminResponse {
-        public MetaStatus { members = List.copyOf(members); }
+    /** syncing: nodes that get a snapshot or are being taken in; the latter are no members yet. */
+    record MetaStatus(Optional<String> leader, long term, long committed, List<Member> members,
+            List<String> syncing) implements AdminResponse {
+        public MetaStatus {
+            members = List.copyOf(members);
+            syncing = List.copyOf(syncing);
+        }
+
+        /** While nobody syncs. */
+        public MetaStatus(Optional<String> leader, long term, long committed, List<Member> members) {
+            this(leader, term, committed, members, List.of());
+        }
     }
 
     /** behind: entries that it lacks; empty for the leader. lastSeenMillis: empty when it is in touch. damage: of its files, for people; it may be healthy all the same, and then counts for a majority. */

@@ -315,14 +315,14 @@ final class AdminCodecs {
 
     private static void putMeta(FieldWriter out, MetaStatus status) {
         out.optional(status.leader(), FieldWriter::text).i64(status.term()).i64(status.committed()).list(status.members(),
-                AdminCodecs::putMember);
+                AdminCodecs::putMember).texts(status.syncing());
     }
 
     private static MetaStatus getMeta(FieldReader in) {
         Optional<String> leader = in.optional(FieldReader::text);
         long term = in.i64();
         long committed = in.i64();
-        return new MetaStatus(leader, term, committed, in.list(AdminCodecs::getMember));
+        return new MetaStatus(leader, term, committed, in.list(AdminCodecs::getMember), in.texts());
     }
 
     private static void putMember(FieldWriter out, Member member) {

@@ -103,7 +103,8 @@ final class Samples {
     private static final AdminResponse.MetaStatus META = new AdminResponse.MetaStatus(Optional.of("meta1"), 3, 1234,
             List.of(new AdminResponse.Member("meta1", true, true, 1234, Optional.empty(), Optional.empty()),
                     new AdminResponse.Member("meta2", false, false, 1200, Optional.of(34L), Optional.of(5000L),
-                            Optional.of("000007.sst cannot be read"))));
+                            Optional.of("000007.sst cannot be read"))),
+            List.of("meta3"));
 
     private static final OsdResponse.ScrubStatus SCRUB = new OsdResponse.ScrubStatus(true, false, Optional.of(TIME), Optional.empty(), 5, 6,
             7,

@@ -1,0 +1,109 @@
+package io.objectio.meta.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.id.NodeId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Taking a node in lasts minutes where the state is large. S52. */
+@Timeout(90)
+class SlowNewcomerTest {
+    @TempDir
+    Path directory;
+
+    private final List<Members.Member> members = new ArrayList<>();
+    private final CompletableFuture<Void> diskGoesOn = new CompletableFuture<>();
+    private RaftTimeouts timeouts = new RaftTimeouts(Duration.ofMillis(500), Duration.ofMillis(1000));
+
+    @AfterEach
+    void close() throws IOException {
+        diskGoesOn.complete(null);
+        for (Members.Member member : members) {
+            member.close();
+            assertThat(member.faults()).isEmpty();
+        }
+    }
+
+    /** In a folder that is named by a relative path, as people do. */
+    private Members.Member start(RaftMemberConfig.Peer peer, RaftMemberConfig.Begin begin) throws Exception {
+        members.add(Members.start(Members.config(Path.of("").toAbsolutePath().relativize(directory), peer, begin, timeouts)));
+        return members.getLast();
+    }
+
+    private Members.Member leaderOf(int count) throws Exception {
+        for (RaftMemberConfig config : Members.group(directory, count)) {
+            start(config.self(), config.begin());
+        }
+        return Members.leader(members);
+    }
+
+    private static void admitOneThatIsGone(Members.Member leader) throws IOException {
+        var _ = leader.raft().admit(Members.peer("meta9"), 1);
+        Members.await("it is shown", () -> leader.raft().status().syncing().equals(List.of("meta9")));
+    }
+
+    @Test
+    void noCheckpointTakesAwayWhatANewcomerStillNeeds() throws Exception {
+        Members.Member leader = leaderOf(1);
+        leader.putNow("in the snapshot");
+        long sent = leader.raft().checkpoint().get();
+        leader.putNow("behind it");
+        RunningMember<Long> running = leader.raft().running();
+        AtomicLong nanos = new AtomicLong();
+        Checkpointer checkpointer = new Checkpointer(running.server().getDivision(running.machine().getGroupId()), nanos::get);
+        RaftMemberConfig.Peer peer = Members.peer("meta2");
+        Invitation invitation = leader.raft().invite(peer.node()).get();
+        Members.Member newcomer = start(peer, new RaftMemberConfig.Begin.AsNewcomer(invitation));
+        newcomer.state().beforeClose = diskGoesOn::join;
+        CompletableFuture<Void> taken = leader.raft().admit(peer, invitation.incarnation());
+        Members.await("the snapshot arrives", newcomer.raft()::installs);
+
+        nanos.set(Duration.ofHours(2).toNanos());
+        checkpointer.look().get();
+        assertThat(running.folder().checkpoints().list().getFirst().position().index()).isEqualTo(sent);
+
+        diskGoesOn.complete(null);
+        taken.get();
+        checkpointer.look().get();
+        assertThat(running.folder().checkpoints().list().getFirst().position().index()).isGreaterThan(sent);
+        Members.await("it has all", () -> newcomer.state().commands().equals(List.of("in the snapshot", "behind it")));
+    }
+
+    @Test
+    void aNewcomerThatIsGoneHoldsUpNoOtherChangeThoughWritesNeverPause() throws Exception {
+        timeouts = new RaftTimeouts(Duration.ofMillis(250), Duration.ofMillis(500));
+        admitOneThatIsGone(leaderOf(3));
+
+        Members.await("another node is taken out", () -> {
+            Members.Member leader = Members.leader(members);
+            NodeId other = members.get((members.indexOf(leader) + 1) % 3).raft().node();
+            return leader.put("write").thenComposeAsync(_ -> leader.raft().remove(other)).handle((_, failure) -> failure == null).join();
+        });
+    }
+
+    @Test
+    void aNewcomerHasNoSayInWhetherTheLeaderHasAMajority() throws Exception {
+        Members.Member leader = leaderOf(3);
+        List<Members.Member> followers = members.stream().filter(member -> !member.equals(leader)).toList();
+        admitOneThatIsGone(leader);
+
+        followers.getFirst().close();
+        Members.await("one is down", () -> leader.raft().status().members().stream().anyMatch(member -> !member.healthy()));
+        assertThat(leader.putNow("with two of three")).isEqualTo(1);
+        assertThat(leader.raft().running().membership().newcomer()).contains("meta9@1");
+
+        followers.getLast().close();
+        assertThat(CompletableFuture.runAsync(() -> Members.await("it steps down", () -> !leader.raft().status().leading())))
+                .as("long before the newcomer is given up").succeedsWithin(Duration.ofSeconds(10));
+    }
+}
