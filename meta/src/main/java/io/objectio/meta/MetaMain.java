@@ -82,7 +82,9 @@ public final class MetaMain {
                 joining.begin(meta, self);
             }
             node.scheduler().repeat(LOOK_FOR_REMOVAL, () -> endIfRemoved(meta));
-            node.scheduler().repeat(LOOK_FOR_LATER_GROUP, () -> Thread.ofVirtual().start(() -> endIfLeftBehind(config, meta, joining)));
+            int generation = meta.generation();
+            node.scheduler().repeat(LOOK_FOR_LATER_GROUP,
+                    () -> Thread.ofVirtual().start(() -> endIfLeftBehind(config, generation, joining)));
             return config.node() + " " + config.address();
         });
     }
@@ -170,9 +172,9 @@ public final class MetaMain {
         }
     }
 
-    private static void endIfLeftBehind(MetaDaemonConfig config, MetaNode meta, Joining joining) {
+    private static void endIfLeftBehind(MetaDaemonConfig config, int generation, Joining joining) {
         try {
-            joining.laterGroup(meta.generation()).ifPresent(address -> {
+            joining.laterGroup(generation).ifPresent(address -> {
                 log.error("{}", leftBehind(config.node(), address).getMessage());
                 // With an address to join, the next start does what has to be done, and a supervisor may try it.
                 Runtime.getRuntime().halt((config.join().isEmpty() ? ExitCode.REFUSED : ExitCode.FAILED).code());

@@ -1,19 +1,22 @@
 package io.objectio.meta.raft;
 
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.grpc.server.GrpcServices;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.rpc.RpcType;
-import org.apache.ratis.rpc.RpcFactory;
-import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.conf.Parameters;
-import java.lang.reflect.Proxy;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 
-/** Ratis' gRPC, the same on the wire, with a {@link FollowerInbox} between it and the server. Public because Ratis makes it from its name. */
+/** Ratis' gRPC, the same on the wire, with a {@link FollowerInbox} between it and the server, and a {@link BoundedAppender} for each follower. Public because Ratis makes it from its name. */
 public final class GrpcWithInbox implements RpcType {
     @Override
     public String name() { return GrpcWithInbox.class.getName(); }
@@ -23,6 +26,11 @@ public final class GrpcWithInbox implements RpcType {
         return new GrpcFactory(parameters) {
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) { return super.newRaftServerRpc(behindInbox(server)); }
+
+            @Override
+            public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+                return new BoundedAppender(division, leader, follower);
+            }
         };
     }
 

@@ -258,10 +258,10 @@ final class LeaderView<R> {
             long heard = 1 + others.values().stream().filter(millis -> millis <= timeouts.max().toMillis()).count();
             silent = heard * 2 <= others.size() + 1;
         }
-        if (silent != cutOff) {
-            cutOff = silent;
+        if (silent != cutOff && leads) {
             log.warn("leader of the metadata group {} its majority", silent ? "has lost" : "hears again");
         }
+        cutOff = silent;
         if (silent) {
             proposer.failAll(ProposalFailed.Code.NO_QUORUM, "this leader hears no majority of the members", Optional.empty());
             // While it takes a node in, Ratis does not look for its majority at all.

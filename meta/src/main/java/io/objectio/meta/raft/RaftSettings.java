@@ -91,7 +91,8 @@ final class RaftSettings {
         // One dead member must not keep every log for ever; one that was away for a moment still catches up by log.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, KEPT_ENTRIES);
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("4MB"));
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf(BoundedAppender.CHUNK_BYTES));
+        GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(properties, BoundedAppender.CHUNKS_IN_FLIGHT);
     }
 
     private static void snapshots(RaftProperties properties) {

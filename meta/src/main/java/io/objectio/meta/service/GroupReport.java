@@ -34,7 +34,8 @@ final class GroupReport {
             boolean healthy = member.healthy();
             Optional<Long> behind = member.leader() ? Optional.empty() : Optional.of(Math.max(0, status.committed() - member.logIndex()));
             return new AdminResponse.Member(member.node(), member.leader(), healthy, member.logIndex(), behind,
-                    healthy ? Optional.empty() : Optional.of(member.silentMillis()), damage.apply(member.node()));
+                    healthy || status.syncing().contains(member.node()) ? Optional.empty() : Optional.of(member.silentMillis()),
+                    damage.apply(member.node()));
         }).toList();
         return new AdminResponse.MetaStatus(status.leader(), status.term(), status.committed(), members, status.syncing());
     }

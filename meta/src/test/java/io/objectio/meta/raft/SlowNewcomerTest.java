@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,7 +56,8 @@ class SlowNewcomerTest {
     @Test
     void noCheckpointTakesAwayWhatANewcomerStillNeeds() throws Exception {
         Members.Member leader = leaderOf(1);
-        leader.putNow("in the snapshot");
+        // More chunks than the leader has buffers.
+        IntStream.range(0, 200).mapToObj(i -> leader.put(("#" + i).repeat(15_000))).toList().forEach(CompletableFuture::join);
         long sent = leader.raft().checkpoint().get();
         leader.putNow("behind it");
         RunningMember<Long> running = leader.raft().running();
@@ -76,7 +78,7 @@ class SlowNewcomerTest {
         taken.get();
         checkpointer.look().get();
         assertThat(running.folder().checkpoints().list().getFirst().position().index()).isGreaterThan(sent);
-        Members.await("it has all", () -> newcomer.state().commands().equals(List.of("in the snapshot", "behind it")));
+        Members.await("it has all", () -> newcomer.state().commands().equals(leader.state().commands()));
     }
 
     @Test

@@ -1,0 +1,45 @@
+package io.objectio.meta.raft;
+
+import java.util.stream.StreamSupport;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+
+/**
+ * Ratis' appender, with the chunks of a snapshot in a few buffers that take turns. Ratis 3.3.0 keeps each chunk for 24 s, also after its answer, to name it should it time
+ * out: from about 20 MB/s on that is more than the leader's heap. Only the appender's own thread.
+ */
+final class BoundedAppender extends GrpcLogAppender {
+    static final int CHUNK_BYTES = 1 << 20;
+    /** Sent and not answered. */
+    static final int CHUNKS_IN_FLIGHT = 8;
+
+    /** One more is filled before Ratis waits for an answer; the chunk that had its buffer is answered by then. */
+    private final byte[][] buffers = new byte[CHUNKS_IN_FLIGHT + 1][0];
+
+    BoundedAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) { super(division, leader, follower); }
+
+    @Override
+    public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
+        Iterable<InstallSnapshotRequestProto> requests = super.newInstallSnapshotRequests(id, snapshot);
+        return () -> StreamSupport.stream(requests.spliterator(), false).map(this::inItsBuffer).iterator();
+    }
+
+    private InstallSnapshotRequestProto inItsBuffer(InstallSnapshotRequestProto request) {
+        SnapshotChunkProto chunk = request.getSnapshotChunk();
+        int turn = chunk.getRequestIndex() % buffers.length;
+        FileChunkProto part = chunk.getFileChunks(0);
+        if (buffers[turn].length < part.getData().size()) {
+            buffers[turn] = new byte[part.getData().size()];
+        }
+        part.getData().copyTo(buffers[turn], 0);
+        return request.toBuilder().setSnapshotChunk(chunk.toBuilder().setFileChunks(0,
+                part.toBuilder().setData(UnsafeByteOperations.unsafeWrap(buffers[turn], 0, part.getData().size())))).build();
+    }
+}
