@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -166,32 +167,28 @@ public final class Joining implements AutoCloseable {
     void begin(MetaNode node, RaftMemberConfig.Peer self) {
         Thread.ofVirtual().name("join").start(() -> {
             try {
-                join(node, self);
+                join(self, node.incarnation(), node::isMember);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
     }
 
-    /** Returns when the node is in the group, or when this was closed. */
-    public void join(MetaNode node, RaftMemberConfig.Peer self) throws InterruptedException {
-        MetaRequest wish = new MetaRequest.Admit(self.node(), node.incarnation(), self.address(), self.rpcAddress());
+    /** Asks until it is over, or this is closed. The leader's yes does not end it: the node may lack the entry that says so for a while. */
+    public void join(RaftMemberConfig.Peer self, int incarnation, BooleanSupplier over) throws InterruptedException {
+        MetaRequest wish = new MetaRequest.Admit(self.node(), incarnation, self.address(), self.rpcAddress());
         Map<String, String> said = new HashMap<>();
-        for (int i = 0; !node.isMember(); i++) {
+        for (int i = 0; !over.getAsBoolean(); i++) {
             String address = addresses.get(i % addresses.size());
             String why;
             try {
                 Message answer = rpc.call(address, wish, ADMISSION).get();
-                if (answer instanceof MetaResponse.Admitted) {
-                    log.info("taken in to the metadata group node={} by={}", self.node(), address);
-                    return;
-                }
                 why = answer instanceof MetaResponse.Failed(var error, var message) ? error + ": " + message : String.valueOf(answer);
             } catch (ExecutionException e) {
                 why = String.valueOf(e.getMessage());
             }
             if (!why.equals(said.put(address, why))) {
-                log.info("not taken in yet, asking on address={} cause=\"{}\"", address, why);
+                log.info("asked to be taken in to the metadata group node={} address={} answer=\"{}\"", self.node(), address, why);
             }
             if (closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
                 return;

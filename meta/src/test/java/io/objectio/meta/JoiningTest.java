@@ -8,6 +8,7 @@ import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.Ticker;
+import io.objectio.meta.raft.RaftMemberConfig;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.Message;
@@ -126,5 +127,15 @@ class JoiningTest {
             assertThatThrownBy(joining::refuseWhereSomebodyAnswers).isInstanceOf(StartRefused.class)
                     .hasMessageContaining("answers at 127.0.0.1:2").hasMessageContaining("--join 127.0.0.1:2");
         }
+    }
+
+    @Test
+    void isNotDoneBeforeTheNodeItselfKnowsThatItIsAMember() throws Exception {
+        Queue<Boolean> knows = new ArrayDeque<>(List.of(false, false, true));
+        try (Joining joining = new Joining(Answers.of(new MetaResponse.Admitted()), List.of("127.0.0.1:1"), steps(Duration.ZERO))) {
+            joining.join(new RaftMemberConfig.Peer(NODE, "127.0.0.1:2", "127.0.0.1:3"), 5, knows::remove);
+        }
+
+        assertThat(knows).isEmpty();
     }
 }

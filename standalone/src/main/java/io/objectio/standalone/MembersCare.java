@@ -199,7 +199,10 @@ final class MembersCare implements AutoCloseable {
                 RaftMember.putAside(folder.get());
             }
             MetaNode node = member.start(group.config(member, folder.get(), new Begin.AsNewcomer(invitation)));
-            joining.join(node, group.peer(member));
+            joining.join(group.peer(member), invitation.incarnation(), () -> node.isMember() || !member.works());
+            if (!node.isMember()) {
+                throw new IOException("it has failed, or its folder has gone, before it had caught up");
+            }
         }
         useless.remove(folder.get());
         group.moved(member);

@@ -97,9 +97,11 @@ final class MetadataMember {
         return faulty.get() || running().filter(made -> !made.isMember() || made.isRemoved()).isPresent();
     }
 
-    /** Not where another disk has taken the path: the member would go on among that one's files. */
-    boolean isWell() {
-        return running.filter(now -> now.folderKey().equals(folderKey())).isPresent() && !isFaulty() && isThere();
+    boolean isWell() { return works() && !isFaulty(); }
+
+    /** In the group or not. Not where another disk has taken the path: the member would go on among that one's files. */
+    boolean works() {
+        return running.filter(now -> now.folderKey().equals(folderKey())).isPresent() && !faulty.get() && isThere();
     }
 
     private Optional<Object> folderKey() {

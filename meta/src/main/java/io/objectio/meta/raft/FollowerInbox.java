@@ -1,24 +1,25 @@
 package io.objectio.meta.raft;
 
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.server.RaftServer;
-import java.util.List;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.TimeUnit;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import java.util.concurrent.ExecutionException;
-import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.protocol.TermIndex;
-import java.time.Duration;
+import io.objectio.common.files.FileLookup;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
  * Hands what leaders and candidates send to Ratis in an order in which it answers truly. Raft's proofs take a message as one step; Ratis 3.3.0 accepts a batch,
@@ -73,6 +74,10 @@ final class FollowerInbox {
         LogStateMachine<?> machine = (LogStateMachine<?>) division.getStateMachine();
         if (machine.paused()) {
             throw new IOException(server.getId() + " still opens the snapshot before");
+        }
+        if (!FileLookup.isDirectory(division.getRaftStorage().getStorageDir().getCurrentDir().toPath())) {
+            // Ratis would make the path again, and fill whatever file system lies under it.
+            throw new IOException("the folder of " + server.getId() + " is gone");
         }
         if (request.getSnapshotChunk().getRequestIndex() == 0 && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
             machine.incoming().clear();

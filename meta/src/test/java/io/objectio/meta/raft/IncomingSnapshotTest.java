@@ -147,4 +147,15 @@ class IncomingSnapshotTest {
 
         assertThat(asked.getFiles()).as("listed only now").isNotEmpty();
     }
+
+    @Test
+    void writesNoSnapshotWhereItsDiskWas() throws Exception {
+        leader.install(snapshot, 1);
+        Path away = Files.move(config.directory(), directory.resolve("away"));
+
+        assertThatThrownBy(this::install).hasMessageContaining("is gone");
+
+        assertThat(config.directory()).doesNotExist();
+        Files.move(away, config.directory());
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.NodeId;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,5 +108,20 @@ class SlowNewcomerTest {
         followers.getLast().close();
         assertThat(CompletableFuture.runAsync(() -> Members.await("it steps down", () -> !leader.raft().status().leading())))
                 .as("long before the newcomer is given up").succeedsWithin(Duration.ofSeconds(10));
+    }
+
+    @Test
+    void aChangeIsCalledOffWhenTheLeaderStopsSendingToTheNewcomer() throws Exception {
+        Members.Member leader = leaderOf(1);
+        IntStream.range(0, 400).mapToObj(_ -> leader.put("x".repeat(60_000))).toList().forEach(CompletableFuture::join);
+        // The first segment has left the cache by now.
+        Files.delete(LogFolder.segments(Folders.current(directory.resolve("meta1"))).getFirst().file());
+
+        RaftMemberConfig.Peer peer = Members.peer("meta2");
+        Invitation invitation = leader.raft().invite(peer.node()).get();
+        start(peer, new RaftMemberConfig.Begin.AsNewcomer(invitation));
+
+        assertThat(leader.raft().admit(peer, invitation.incarnation())).failsWithin(Duration.ofSeconds(10));
+        assertThat(Members.leader(members).raft().peers()).containsExactly("meta1@1");
     }
 }
