@@ -47,7 +47,8 @@ class RottenIndexTest extends OsdNodeFixture {
     @Test
     @DisplayName("D20: rot in the index that the opening meets does not keep the disk closed")
     void metByTheOpening() throws Exception {
-        // An opening looks up each file of a large shard.
+        // An opening that finds its log damaged looks up each file of a large shard.
+        Files.write(new DiskLayout(disk("a")).segment(99), new byte[16 << 10]);
         Path unfinished = new DiskLayout(disk("a")).largeFile(Shards.id(0), 1);
         Files.createDirectories(unfinished.getParent());
         Files.createFile(unfinished);

@@ -25,6 +25,7 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -309,7 +310,9 @@ public final class RocksRowStore implements RowStore {
         return forgettingDeletedRows().setWriteBufferSize(WRITE_BUFFER_BYTES).setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setArenaBlockSize(ARENA_BLOCK_BYTES)
                 .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(memory.cache()).setBlockSize(BLOCK_BYTES)
-                        .setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true).setFilterPolicy(bloom));
+                        .setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true).setFilterPolicy(bloom)
+                        // In parts of 4 KiB: once whole ones outgrow the cache, each look-up reads a megabyte (decision 0031).
+                        .setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true).setPinTopLevelIndexAndFilter(true));
     }
 
     /** As text: RocksDB has no Java for this among the options of a family. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.objectio.common.files.ThreadReads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -226,6 +227,21 @@ class RocksRowStoreTest extends RowStoreContract {
             return files.filter(Files::isRegularFile).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void lookUpInAStoreThatHasOutgrownItsMemoryReadsAFewBlocks() throws IOException {
+        RowBatch batch = store().batch();
+        IntStream.range(0, 200_000).forEach(i -> batch.put(Family.CURRENT, key("k" + i), key("1")));
+        store().commit(batch, new Applied(1, 1));
+        store().close();
+        try (RocksMemory little = new RocksMemory(128 << 10);
+                RowStore again = RocksRowStore.open(folder.resolve("store"), little);
+                RowView view = again.view()) {
+            long before = ThreadReads.bytes();
+            IntStream.range(0, 200).forEach(i -> assertThat(view.get(Family.CURRENT, key("k" + i * 1000))).isPresent());
+            assertThat((ThreadReads.bytes() - before) / 200).isLessThan(24 << 10);
         }
     }
 }

@@ -11,14 +11,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.StampedLock;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -50,6 +53,10 @@ public final class RocksShardIndex implements ShardIndex {
     private final WriteOptions writeOptions = own(new WriteOptions().setDisableWAL(true));
     private final ReadOptions readOptions = own(new ReadOptions());
     private final FlushOptions flushOptions = own(new FlushOptions().setWaitForFlush(true));
+    private final CompactRangeOptions reclaimOptions = own(new CompactRangeOptions());
+    /** Shared by calls, taken by the close: a call into what was freed ends the process, and a thread that hung may come back at any time. */
+    private final StampedLock inUse = new StampedLock();
+    private volatile boolean closed;
     private volatile ReplayPosition position;
     private volatile IndexTotals totals;
     private volatile Optional<IndexException> damage = Optional.empty();
@@ -63,7 +70,9 @@ public final class RocksShardIndex implements ShardIndex {
         own(memory::letGo);
         BloomFilter bloom = own(new BloomFilter(BLOOM_BITS));
         BlockBasedTableConfig table = new BlockBasedTableConfig().setBlockCache(memory.cache()).setFilterPolicy(bloom)
-                .setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true);
+                .setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true)
+                // In parts of 4 KiB: whole ones have megabytes, and those of a few full disks evict each other (decision 0031).
+                .setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true).setPinTopLevelIndexAndFilter(true);
         ColumnFamilyOptions family = own(new ColumnFamilyOptions().setWriteBufferSize(WRITE_BUFFER_BYTES).setTableFormatConfig(table)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION).setArenaBlockSize(ARENA_BLOCK_BYTES));
         DBOptions options = own(new DBOptions().setCreateIfMissing(true).setCreateMissingColumnFamilies(true).setAtomicFlush(true)
@@ -96,6 +105,7 @@ public final class RocksShardIndex implements ShardIndex {
     @Override
     public void claim(DiskId disk) throws IndexException {
         byte[] ours = disk.toString().getBytes(StandardCharsets.US_ASCII);
+        long stamp = enter();
         try {
             byte[] owner = db.get(states, DISK_KEY);
             if (owner == null) {
@@ -106,30 +116,39 @@ public final class RocksShardIndex implements ShardIndex {
             }
         } catch (RocksDBException e) {
             throw failed("claimed", e);
+        } finally {
+            inUse.unlockRead(stamp);
         }
     }
 
     @Override
     public Optional<IndexEntry> find(ShardId shard) throws IndexException {
+        long stamp = enter();
         try {
             byte[] value = db.get(shards, readOptions, IndexKeys.key(shard));
             return value == null ? Optional.empty() : Optional.of(IndexKeys.entry(value));
         } catch (RocksDBException | IllegalArgumentException e) {
             throw failed("read", e);
+        } finally {
+            inUse.unlockRead(stamp);
         }
     }
 
     @Override
     public List<Optional<IndexEntry>> findAll(List<ShardId> wanted) throws IndexException {
+        long stamp = enter();
         try {
             return IndexWalk.find(db, shards, wanted);
         } catch (RocksDBException | IllegalArgumentException e) {
             throw failed("read", e);
+        } finally {
+            inUse.unlockRead(stamp);
         }
     }
 
     @Override
     public void write(IndexBatch rows) throws IndexException {
+        long stamp = enter();
         try (WriteBatch batch = new WriteBatch()) {
             for (Map.Entry<ShardId, Optional<IndexEntry>> row : rows.rows().entrySet()) {
                 byte[] key = IndexKeys.key(row.getKey());
@@ -143,6 +162,8 @@ public final class RocksShardIndex implements ShardIndex {
             db.write(writeOptions, batch);
         } catch (RocksDBException e) {
             throw failed("written", e);
+        } finally {
+            inUse.unlockRead(stamp);
         }
         position = rows.position();
         totals = rows.totals();
@@ -150,19 +171,34 @@ public final class RocksShardIndex implements ShardIndex {
 
     @Override
     public void flush() throws IndexException {
+        long stamp = enter();
         try {
             db.flush(flushOptions, List.of(states, shards));
         } catch (RocksDBException e) {
             throw failed("flushed", e);
+        } finally {
+            inUse.unlockRead(stamp);
         }
     }
 
     @Override
     public void reclaim() throws IndexException {
+        long stamp = enter();
         try {
-            db.compactRange(shards);
+            db.compactRange(shards, null, null, reclaimOptions);
         } catch (RocksDBException e) {
-            throw failed("compacted", e);
+            if (!reclaimOptions.canceled()) {
+                throw failed("compacted", e);
+            }
+        } finally {
+            inUse.unlockRead(stamp);
+        }
+    }
+
+    @Override
+    public synchronized void stopReclaiming() {
+        if (!closed) {
+            reclaimOptions.setCanceled(true);
         }
     }
 
@@ -175,6 +211,7 @@ public final class RocksShardIndex implements ShardIndex {
     @Override
     public List<Map.Entry<ShardId, IndexEntry>> list(Optional<ShardId> after, int limit) throws IndexException {
         List<Map.Entry<ShardId, IndexEntry>> rows = new ArrayList<>();
+        long stamp = enter();
         try (RocksIterator iterator = db.newIterator(shards, readOptions)) {
             if (after.isPresent()) {
                 iterator.seek(IndexKeys.key(after.get()));
@@ -191,11 +228,21 @@ public final class RocksShardIndex implements ShardIndex {
             return rows;
         } catch (RocksDBException | IllegalArgumentException e) {
             throw failed("listed", e);
+        } finally {
+            inUse.unlockRead(stamp);
         }
     }
 
     @Override
     public Optional<IndexException> damage() { return damage; }
+
+    private long enter() throws IndexException {
+        long stamp = closed ? 0 : inUse.tryReadLock();
+        if (stamp == 0) {
+            throw new IndexException("index " + directory + " is closed");
+        }
+        return stamp;
+    }
 
     private IndexException failed(String what, Exception cause) {
         IndexException failure = new IndexException("index " + directory + " could not be " + what + ": " + cause.getMessage(), cause);
@@ -206,7 +253,13 @@ public final class RocksShardIndex implements ShardIndex {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        // For good.
+        long _ = inUse.writeLock();
         while (!open.isEmpty()) {
             AutoCloseable resource = open.pop();
             try {

@@ -36,8 +36,11 @@ public interface ShardIndex extends AutoCloseable {
     /** Returns when everything written before is on stable storage. */
     void flush() throws IndexException;
 
-    /** Gives back what deleted rows still take in the index's files; may take seconds. Any thread, one at a time. */
+    /** Gives back what deleted rows still take in the index's files, which are written anew: minutes on a large disk. Any thread, one at a time. */
     void reclaim() throws IndexException;
+
+    /** Makes {@link #reclaim} return soon, now and from now on. Any thread. */
+    void stopReclaiming();
 
     /** Of the last batch written; START in a new index. */
     ReplayPosition position();
@@ -50,6 +53,7 @@ public interface ShardIndex extends AutoCloseable {
     /** The last failure that showed it {@link IndexException#damaged}; may be asked after {@link #close}, too. */
     Optional<IndexException> damage();
 
+    /** Waits for calls that are under way; later ones fail. */
     @Override
     void close();
 }

@@ -5,12 +5,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which closed segment is worth its compaction. Pure. */
+/** Which closed segment is worth its compaction, and when the index is. Pure. */
 final class CompactionChoice {
     /** Less is not worth a sync and an unlink, unless nothing has to be copied. */
     static final long MIN_GAIN_BYTES = 256 << 10;
 
+    private static final long MIN_DELETED_ROWS = 10_000;
+    private static final int ROWS_WRITTEN_FOR_ONE = 10;
+
     private CompactionChoice() {}
+
+    /** Whether so many rows that were deleted pay for writing the others anew. */
+    static boolean indexIsWorthIt(long deletedRows, long rows) {
+        return deletedRows >= Math.max(MIN_DELETED_ROWS, rows / ROWS_WRITTEN_FOR_ONE);
+    }
 
     /**
      * The segment that gives most of those that are more than half dead. Where there is none, the oldest one, if the tombstones that wait for its end

@@ -35,8 +35,6 @@ final class CompactionRunner {
     private static final int IDLE_TICKS = 5;
     /** A segment in use of the least size with less in it is not ended: the next one would cost more than it gives. */
     private static final long MIN_ROLL_BYTES = 4 << 20;
-    /** Rows removed from the index after which its own files are compacted. */
-    private static final long INDEX_ROWS = 10_000;
     private static final int PAGE = 10_000;
     private static final int RETRY_TICKS = 60;
     /** How much faster it goes on a full disk. */
@@ -107,7 +105,7 @@ final class CompactionRunner {
             Optional<Long> segment = CompactionChoice.choose(figures(), passedOver);
             if (segment.isPresent()) {
                 compact(segment.get(), this::awaitTurn);
-            } else if (idle && deletedRows.get() >= INDEX_ROWS) {
+            } else if (idle && CompactionChoice.indexIsWorthIt(deletedRows.get(), shardLog.table().totals().shardCount())) {
                 deletedRows.set(0);
                 shardLog.table().reclaim();
             } else if (idle && worthRolling()) {

@@ -42,7 +42,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens disks: superblock and lock, index, replay, orphans, and then the threads. One opener for all disks of a process, as the memory of reads
+ * Opens disks: superblock and lock, index, replay, and then the threads. One opener for all disks of a process, as the memory of reads
  * and the ledger of promised space are shared.
  */
 public final class DiskStoreOpener {
@@ -179,11 +179,12 @@ public final class DiskStoreOpener {
                     badSectors.computeIfAbsent(current.disk(), _ -> new BadSectors())).run();
             ShardLog shardLog = ShardLog.open(name, logConfig, segments.get(), table, replay, maker::execute, health, ticker, there);
             opened = Optional.of(shardLog);
-            LargeFiles.Swept swept = readOnly
-                    ? LargeFiles.Swept.NOTHING
-                    : new LargeFiles(io, layout, table).sweep(replay.damage().isEmpty());
+            LargeFiles large = new LargeFiles(timed, layout, table, current.mountCount());
+            if (!readOnly && !replay.damage().isEmpty()) {
+                large.quarantineUnnamed();
+            }
             ReplayStatus status = new ReplayStatus(replay.recordsReplayed(), replay.tornBytesCut(), replay.damage(),
-                    fresh && replay.recordsReplayed() > 0, swept.removed(), swept.kept(),
+                    fresh && replay.recordsReplayed() > 0,
                     CloseNote.matches(new DiskNotes(io, root), current.mountCount(), shardLog));
             StoreParts parts = new StoreParts(timed, layout, superblock, index, shardLog, health, ticker, space, memory,
                     new ErrorLog(current.disk().toString()),
@@ -198,8 +199,7 @@ public final class DiskStoreOpener {
                     ways.computeIfAbsent(superblock.device(), _ -> new RightOfWay(ticker, processors::restNanos, LockSupport::parkNanos)));
             DiskIdentity identity = new DiskIdentity(current.disk(), current.cluster(), current.osd(), current.incarnation(),
                     new DiskMount(current.openings()), current.highestGeneration(), root);
-            // Numbers of files need to be unique on the disk: mounts are counted, and no mount makes 2^32 large shards.
-            LogDiskStore store = new LogDiskStore(parts, config, identity, status, current.mountCount() << 32 | 1);
+            LogDiskStore store = new LogDiskStore(parts, config, identity, status, large);
             present.complete(store::present);
             space.look();
             shardLog.start();

@@ -1,5 +1,7 @@
 package io.objectio.osd.store;
 
+import io.objectio.osd.disk.DiskEvent;
+import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIo;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
@@ -8,58 +10,122 @@ import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.segment.ShardTable;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the files of large shards at a start. A file that no entry names was never completed, or its shard is deleted: it goes, unless the
- * log is damaged, because then the completion may be what was lost; it is kept in quarantine/ until its CRC was compared with meta's.
+ * Looks at the files of large shards that earlier openings of the disk have left. A file that no entry names was never completed, or its shard is deleted, and
+ * nothing can name it any more. A full disk has millions, so this goes on while it serves (decision 0031).
+ *
+ * <p>Threads: {@link #tick} by one; the work runs on that of compaction.
  */
 final class LargeFiles {
-    record Swept(int removed, int kept) {
-        static final Swept NOTHING = new Swept(0, 0);
-    }
-
+    /** On average: a directory is looked through in one go. */
+    static final int FILES_PER_TICK = 2_000;
     private static final Logger log = LoggerFactory.getLogger(LargeFiles.class);
 
     private final DiskIo io;
     private final DiskLayout layout;
     private final ShardTable table;
+    private final long mount;
+    private final Queue<Path> directories;
+    private final AtomicBoolean busy = new AtomicBoolean();
+    private final AtomicInteger allowed = new AtomicInteger();
 
-    LargeFiles(DiskIo io, DiskLayout layout, ShardTable table) {
+    /** mount: how often the disk was opened, with this time. */
+    LargeFiles(DiskIo io, DiskLayout layout, ShardTable table, long mount) throws DiskIoException {
         this.io = io;
         this.layout = layout;
         this.table = table;
+        this.mount = mount;
+        this.directories = new ConcurrentLinkedQueue<>(
+                io.list(layout.large()).stream().filter(DiskLayout::isLargeDirectory).map(layout.large()::resolve).toList());
     }
 
-    Swept sweep(boolean mayRemove) throws DiskIoException, IndexException {
+    /** Of this opening's files. They need to be unique on the disk, and no opening makes 2^32 large shards. */
+    long firstNumber() {
+        return mount << Integer.SIZE | 1;
+    }
+
+    /** For a damaged log, where the completion may be what was lost. All at once, as the next opening does not know of the damage. */
+    void quarantineUnnamed() throws DiskIoException, IndexException {
+        for (Path directory : directories) {
+            int _ = sweep(directory, false, () -> true);
+        }
+        directories.clear();
+    }
+
+    void tick(WorkPool pool, DiskHealth health, BooleanSupplier mayDelete) {
+        if (!directories.isEmpty() && mayDelete.getAsBoolean() && !busy.get() && allowed.addAndGet(FILES_PER_TICK) > 0) {
+            busy.set(true);
+            if (pool.submit(() -> goOn(health, mayDelete), _ -> false).isEmpty()) {
+                busy.set(false);
+            }
+        }
+    }
+
+    /** A directory that fails is left to the next opening. */
+    private boolean goOn(DiskHealth health, BooleanSupplier mayDelete) {
+        try {
+            while (allowed.get() > 0 && !directories.isEmpty() && mayDelete.getAsBoolean()) {
+                allowed.addAndGet(-sweep(directories.remove(), true, mayDelete));
+            }
+        } catch (DiskIoException e) {
+            health.readFailed(e);
+        } catch (IndexException e) {
+            health.report(e.event(DiskEvent.READ_ERROR), String.valueOf(e.getMessage()));
+        } finally {
+            busy.set(false);
+        }
+        return true;
+    }
+
+    /** Returns how many files it had. */
+    private int sweep(Path directory, boolean mayRemove, BooleanSupplier goOn) throws DiskIoException, IndexException {
         int removed = 0;
         int kept = 0;
-        for (String made : io.list(layout.large()).stream().filter(DiskLayout::isLargeDirectory).toList()) {
-            Path directory = layout.large().resolve(made);
-            for (String name : io.list(directory)) {
-                Optional<LargeName> parsed = LargeName.parse(name);
-                if (parsed.isPresent() && isNamed(parsed.get())) {
-                    continue;
-                }
-                if (mayRemove && parsed.isPresent()) {
-                    io.unlink(directory.resolve(name));
-                    removed++;
-                } else {
-                    io.rename(directory.resolve(name), layout.quarantine().resolve(name));
-                    kept++;
-                }
+        List<String> names = io.list(directory);
+        for (int i = 0; i < names.size() && goOn.getAsBoolean(); i++) {
+            Optional<LargeName> parsed = LargeName.parse(names.get(i));
+            if (parsed.isPresent() && isNeeded(parsed.get())) {
+                continue;
+            }
+            Path file = directory.resolve(names.get(i));
+            if (mayRemove && parsed.isPresent()) {
+                unlink(io, file);
+                removed++;
+            } else {
+                io.rename(file, layout.quarantine().resolve(names.get(i)));
+                kept++;
             }
         }
         if (removed + kept > 0) {
-            log.info("large files without completion path={} removed={} quarantined={}", layout.root(), removed, kept);
+            log.info("large files without completion path={} removed={} quarantined={}", directory, removed, kept);
         }
-        return new Swept(removed, kept);
+        return names.size();
     }
 
-    private boolean isNamed(LargeName name) throws IndexException {
-        Optional<IndexEntry> entry = table.find(name.shard());
-        return entry.isPresent() && entry.get().kind() == IndexEntry.Kind.LARGE && entry.get().fileNumber() == name.number();
+    /** One of this opening may be on its way to its completion. */
+    private boolean isNeeded(LargeName name) throws IndexException {
+        return name.number() >>> Integer.SIZE == mount || table.find(name.shard())
+                .filter(entry -> entry.kind() == IndexEntry.Kind.LARGE && entry.fileNumber() == name.number()).isPresent();
+    }
+
+    /** It may be gone already. */
+    static void unlink(DiskIo io, Path file) throws DiskIoException {
+        try {
+            io.unlink(file);
+        } catch (DiskIoException e) {
+            if (e.kind() != DiskIoException.Kind.NOT_FOUND) {
+                throw e;
+            }
+        }
     }
 }

@@ -242,12 +242,10 @@ final class LargeShardWrite implements ShardWrite {
         try {
             // On a failed disk nothing is changed any more; a start removes the file.
             if (store.health().state().takesDeletes()) {
-                store.io().unlink(path);
+                LargeFiles.unlink(store.io(), path);
             }
         } catch (DiskIoException e) {
-            if (e.kind() != DiskIoException.Kind.NOT_FOUND) {
-                store.health().writeFailed(e);
-            }
+            store.health().writeFailed(e);
         }
         onEnd.run();
         return CompletableFuture.completedFuture(result);

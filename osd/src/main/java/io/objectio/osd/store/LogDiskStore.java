@@ -38,12 +38,14 @@ final class LogDiskStore implements DiskStore {
     private final CompactionRunner compaction;
     private final StoreUpkeep upkeep;
     private final HeaderCheck headers;
+    private final LargeFiles large;
     /** The start left a doubt that no comparison has ended. */
     private volatile boolean inDoubt;
 
-    LogDiskStore(StoreParts parts, DiskStoreConfig config, DiskIdentity identity, ReplayStatus replayStatus, long firstFileNumber) {
+    LogDiskStore(StoreParts parts, DiskStoreConfig config, DiskIdentity identity, ReplayStatus replayStatus, LargeFiles large) {
         this.parts = parts;
         this.identity = identity;
+        this.large = large;
         this.replayStatus = replayStatus;
         this.inDoubt = replayStatus.doubt().isPresent();
         this.gate = new StoreGate(parts.health());
@@ -54,7 +56,7 @@ final class LogDiskStore implements DiskStore {
         this.reads = new ShardReads(parts, gate, reader,
                 new Inventory(parts.io(), parts.layout(), parts.log(), this::present));
         this.writes = new ShardWrites(parts, gate, new ShardCommits(parts, gate, reads, new Quarantine(parts, cached)), config,
-                firstFileNumber, compaction::deleted);
+                large.firstNumber(), compaction::deleted);
         this.upkeep = new StoreUpkeep(parts, gate, config, identity, writes, compaction);
         this.headers = new HeaderCheck(parts, gate, this::present);
     }
@@ -115,6 +117,7 @@ final class LogDiskStore implements DiskStore {
     public void tick() {
         upkeep.tick();
         cached.tick();
+        large.tick(parts.compaction(), parts.health(), () -> !gate.closed() && gate.state().takesDeletes());
     }
 
     boolean present() { return upkeep.present(); }
@@ -229,6 +232,7 @@ final class LogDiskStore implements DiskStore {
         writes.open().close().forEach(ShardWrite::abandon);
         parts.watch().close();
         compaction.stop();
+        parts.index().stopReclaiming();
         parts.compaction().close();
         parts.maintenance().close();
         // The log's last answers still have files to unlink, and writes to end; so its writer ends before the file threads do.

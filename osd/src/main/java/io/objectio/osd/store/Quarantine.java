@@ -52,11 +52,16 @@ final class Quarantine {
 
     private boolean moveFile(ShardId shard, IndexEntry damaged, Path to) throws DiskIoException {
         Path file = parts.layout().largeFile(shard, damaged.fileNumber());
-        boolean there = parts.io().identify(file).isPresent();
-        if (there) {
+        try {
             parts.io().rename(file, to);
+            return true;
+        } catch (DiskIoException e) {
+            // Asked afterwards: LargeFiles may remove it at any time.
+            if (e.kind() != DiskIoException.Kind.NOT_FOUND || parts.io().identify(file).isPresent()) {
+                throw e;
+            }
+            return false;
         }
-        return there;
     }
 
     /** False if there is nothing to keep, as on a bad sector. */

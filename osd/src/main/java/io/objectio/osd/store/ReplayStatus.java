@@ -11,12 +11,9 @@ import java.util.Optional;
  * @param tornBytesCut    bytes of a group that was never acknowledged
  * @param damage          what was bad although it had been synced: to be rebuilt from the other disks
  * @param indexRebuilt    the index could not be used and was made anew from the whole log
- * @param orphansRemoved  large files without completion, unlinked
- * @param orphansKept     the same, moved to quarantine/ because the log is damaged
  * @param asItWasClosed   it was closed in order and has what it had then, see {@link CloseNote}
  */
-public record ReplayStatus(long recordsReplayed, long tornBytesCut, List<LogDamage> damage, boolean indexRebuilt, int orphansRemoved,
-        int orphansKept, boolean asItWasClosed) {
+public record ReplayStatus(long recordsReplayed, long tornBytesCut, List<LogDamage> damage, boolean indexRebuilt, boolean asItWasClosed) {
     public ReplayStatus { damage = List.copyOf(damage); }
 
     /** Why meta must be asked which shards this disk lacks before it counts as HEALTHY, for people; empty if it need not. */

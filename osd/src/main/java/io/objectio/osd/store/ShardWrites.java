@@ -169,11 +169,9 @@ final class ShardWrites {
     private void unlinkLarge(ShardId shard, IndexEntry entry) {
         parts.files().execute(() -> {
             try {
-                parts.io().unlink(parts.layout().largeFile(shard, entry.fileNumber()));
+                LargeFiles.unlink(parts.io(), parts.layout().largeFile(shard, entry.fileNumber()));
             } catch (DiskIoException e) {
-                if (e.kind() != DiskIoException.Kind.NOT_FOUND) {
-                    parts.health().writeFailed(e);
-                }
+                parts.health().writeFailed(e);
             }
         });
     }

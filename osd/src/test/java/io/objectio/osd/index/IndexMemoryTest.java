@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.store.Shards;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.util.Environment;
@@ -40,4 +43,17 @@ class IndexMemoryTest {
     /** Named wrongly, it would be unpacked into the temporary directory at each start, and nobody would notice. That it loads is seen by whatever starts a store. */
     @Test
     void libraryIsFoundInItsJar() { assertThat(ClassLoader.getSystemResource(Environment.getJniLibraryFileName("rocksdb"))).isNotNull(); }
+
+    @Test
+    void threadThatComesBackAfterTheCloseIsRefused() throws IndexException {
+        try (IndexMemory memory = new IndexMemory(8 << 20)) {
+            RocksShardIndex index = new RocksShardIndex(folder, memory);
+            index.close();
+            index.stopReclaiming();
+            List<ThrowingCallable> calls = List.of(() -> index.find(Shards.id(1)), () -> index.findAll(List.of(Shards.id(1))),
+                    () -> index.list(Optional.empty(), 1), () -> index.write(new IndexBatch(Map.of(), index.position(), index.totals())),
+                    index::flush, index::reclaim);
+            calls.forEach(call -> assertThatThrownBy(call).isInstanceOf(IndexException.class).hasMessageContaining("is closed"));
+        }
+    }
 }

@@ -161,6 +161,9 @@ public final class MemoryIndexes implements ShardIndex.Opener {
         public void reclaim() {}
 
         @Override
+        public void stopReclaiming() {}
+
+        @Override
         public Optional<IndexException> damage() { return Optional.empty(); }
 
         @Override

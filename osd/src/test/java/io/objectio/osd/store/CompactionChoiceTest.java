@@ -50,4 +50,12 @@ class CompactionChoiceTest {
         assertThat(CompactionChoice.choose(segments, Set.of(1L))).isEmpty();
         assertThat(CompactionChoice.choose(segments, Set.of(2L))).isEqualTo(Optional.of(1L));
     }
+
+    @Test
+    void largeIndexIsNotWrittenAnewForAFewRows() {
+        assertThat(CompactionChoice.indexIsWorthIt(9_999, 0)).isFalse();
+        assertThat(CompactionChoice.indexIsWorthIt(10_000, 100_000)).isTrue();
+        assertThat(CompactionChoice.indexIsWorthIt(799_999, 8_000_000)).isFalse();
+        assertThat(CompactionChoice.indexIsWorthIt(800_000, 8_000_000)).isTrue();
+    }
 }

@@ -129,7 +129,7 @@ class DiskStoreTest {
         }
         store.close();
         DiskStore again = open();
-        assertThat(again.replayStatus()).isEqualTo(new ReplayStatus(0, 0, List.of(), false, 0, 0, true));
+        assertThat(again.replayStatus()).isEqualTo(new ReplayStatus(0, 0, List.of(), false, true));
         assertThat(again.identity().mount().openings()).hasSize(2).endsWith(store.identity().mount().token());
         for (int length : lengths) {
             assertReads(again, Shards.id(length), Shards.bytes(length, length));

@@ -1,7 +1,6 @@
 package io.objectio.osd.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.checksum.Crc;
@@ -313,9 +312,7 @@ class StoreModelTest {
         assertThat(listed).extracting(ShardEntry::shard).containsExactlyInAnyOrderElementsOf(ids);
         assertThat(store.stats().shardCount()).isEqualTo(ids.size());
         if (afterStart) {
-            int expected = large;
-            // a deleted shard's file goes after the answer
-            await().untilAsserted(() -> assertThat(largeFiles()).as("files of large shards").isEqualTo(expected));
+            Ticks.until(store, this::largeFiles, large);
         }
     }
 
@@ -373,7 +370,8 @@ class StoreModelTest {
         assertThat(get(store.describe(Shards.id(1)))).isEqualTo(new ShardLookup.Absent(Shards.id(1)));
         store.close();
         DiskStore again = open();
-        assertThat(again.replayStatus().orphansRemoved()).isEqualTo(1);
+        assertThat(largeFiles()).isEqualTo(1);
+        Ticks.until(again, this::largeFiles, 0);
         again.close();
         disk.assertNothingOpen();
     }
