@@ -3,8 +3,10 @@ package io.objectio.osd;
 import io.objectio.common.id.DiskId;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.report.DiskReports;
+import io.objectio.osd.service.Disks;
 import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStore;
+import io.objectio.protocol.meta.DiskReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,6 +14,8 @@ import java.util.Optional;
 /** One path of the configuration and what is there now. Changed under its own lock; store and identity are read without, on event loops. */
 final class DiskSlot {
     private static final String NOT_TRIED = "not opened yet";
+    /** Longer than it takes to see that nothing is there. */
+    private static final long SLOW_OPENING_NANOS = Duration.ofSeconds(2).toNanos();
     private static final int HOLD_TRIES = 50;
     private static final long HOLD_WAIT_MILLIS = 100;
 
@@ -26,6 +30,7 @@ final class DiskSlot {
     private DiskState closedState = DiskState.AWAY;
     private String closedCause = NOT_TRIED;
     private boolean opening;
+    private Optional<Long> openingSince = Optional.empty();
     private long nextTryNanos = Long.MIN_VALUE;
     private int ticksAway;
     private Optional<Long> reviveAtNanos = Optional.empty();
@@ -49,6 +54,17 @@ final class DiskSlot {
     synchronized DiskState state() { return store.map(open -> open.stats().state()).orElse(closedState); }
 
     synchronized String cause() { return store.map(open -> open.stats().stateCause()).orElse(closedCause); }
+
+    /** The thread that has the path begins to read what is there. */
+    synchronized void reading(long now) {
+        openingSince = Optional.of(now);
+    }
+
+    /** What to tell of it while it has no store. */
+    synchronized Disks.Closed shown(long now) {
+        boolean slow = state() == DiskState.AWAY && openingSince.filter(since -> now - since >= SLOW_OPENING_NANOS).isPresent();
+        return new Disks.Closed(state(), slow ? DiskReport.OPENING : cause());
+    }
 
     /** Whether this process saw it away. */
     synchronized boolean wasAway() {
@@ -165,6 +181,7 @@ final class DiskSlot {
     /** Wakes who waits in {@link #hold}; the lock is held. */
     private void free() {
         opening = false;
+        openingSince = Optional.empty();
         notifyAll();
     }
 

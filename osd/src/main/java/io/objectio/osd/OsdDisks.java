@@ -178,6 +178,7 @@ final class OsdDisks implements Disks, AutoCloseable {
             slot.later(ticker.nanos() + RETRY_SOON.toNanos());
             return;
         }
+        slot.reading(ticker.nanos());
         OpenedDisk opened = new OpenedDisk(watcher);
         try {
             DiskStore store = opener.open(slot.path(), opened);
@@ -317,7 +318,7 @@ final class OsdDisks implements Disks, AutoCloseable {
         return slots.stream().filter(slot -> slot.store().isEmpty())
                 .filter(slot -> slot.lastIdentity().map(identity -> identity.disk().equals(disk.id()))
                         .orElseGet(() -> slot.path().toString().equals(disk.path())))
-                .findFirst().map(slot -> new Closed(slot.state(), slot.cause())).orElse(new Closed(DiskState.AWAY, ""));
+                .findFirst().map(slot -> slot.shown(ticker.nanos())).orElse(new Closed(DiskState.AWAY, ""));
     }
 
     List<DiskSlot> slots() { return slots; }

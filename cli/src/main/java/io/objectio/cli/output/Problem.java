@@ -143,6 +143,10 @@ record Problem(boolean urgent, String what, String next) {
             return Optional.of(new Problem(false, which + ": the shards that it lacks are being counted.",
                     "wait; that ends by itself: objectio-cli osd disk-status"));
         }
+        if (disk.errorText().equals(DiskReport.OPENING)) {
+            return Optional.of(new Problem(false, which + ": its OSD is reading it, all of its log if the index was lost.",
+                    "wait; the OSD's log says how far it is. If that stays silent, look at dmesg"));
+        }
         if (disk.errorText().equals(DiskReport.READ_ONLY)) {
             return Optional.of(new Problem(false, which + ": its OSD may not write there.",
                     "look at its mount options, its owner and dmesg; if it stays so: docs/operations.md, Rescue a dying disk"));

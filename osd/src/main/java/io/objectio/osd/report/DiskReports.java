@@ -62,7 +62,12 @@ public final class DiskReports {
         };
     }
 
-    private static String absence(String cause) { return cause.endsWith(DiskRefused.MAKE_WRITABLE) ? DiskReport.READ_ONLY : "not there"; }
+    private static String absence(String cause) {
+        if (cause.equals(DiskReport.OPENING)) {
+            return cause;
+        }
+        return cause.endsWith(DiskRefused.MAKE_WRITABLE) ? DiskReport.READ_ONLY : "not there";
+    }
 
     private static String illness(String cause) {
         return cause.startsWith(SLOW) ? "slow" : cause.startsWith(DiskCondition.HANGS) ? "I/O timeout" : "I/O error";

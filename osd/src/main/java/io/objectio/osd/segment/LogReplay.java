@@ -45,6 +45,8 @@ public final class LogReplay {
     }
 
     private static final Logger log = LoggerFactory.getLogger(LogReplay.class);
+    /** 4 GiB: half a minute of a disk that turns. */
+    private static final int SEGMENTS_PER_LINE = 16;
 
     /** Synced or not, as what follows will tell: a whole group, then without damage; bad bytes up to a segment's end; a group that is not whole. */
     private record Doubt(long segment, long offset, long nonZeroBytes, Optional<SegmentScanner.Group> group, List<LogDamage> damage) {}
@@ -97,6 +99,9 @@ public final class LogReplay {
             try {
                 scan(held.get(), sequence == from.segment() && from.offset() > 0 ? from.offset() : SegmentHeader.GROUPS_AT);
                 visited.add(sequence);
+                if (visited.size() % SEGMENTS_PER_LINE == 0) {
+                    log.info("log is being replayed disk={} segments={} of={}", segments.disk(), visited.size(), known.size());
+                }
             } finally {
                 held.get().letGo();
             }

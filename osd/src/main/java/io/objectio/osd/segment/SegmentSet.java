@@ -60,6 +60,8 @@ public final class SegmentSet implements AutoCloseable {
         this.syncs = syncs;
     }
 
+    DiskId disk() { return disk; }
+
     boolean readOnly() { return syncs == SyncMethod.NONE; }
 
     private void requireWritable(String operation, long sequence) throws DiskIoException {

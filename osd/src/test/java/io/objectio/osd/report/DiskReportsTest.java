@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskState;
 import io.objectio.osd.disk.DiskRefused;
+import io.objectio.protocol.meta.DiskReport;
 import org.junit.jupiter.api.Test;
 
 class DiskReportsTest {
@@ -13,4 +14,7 @@ class DiskReportsTest {
                 .isEqualTo("read-only");
         assertThat(DiskReports.text(DiskState.AWAY, "disk /d is an empty directory")).isEqualTo("not there");
     }
+
+    @Test
+    void norIsOneThatIsBeingOpened() { assertThat(DiskReports.text(DiskState.AWAY, DiskReport.OPENING)).isEqualTo("opening"); }
 }

@@ -89,7 +89,7 @@ public final class MemoryStore implements DiskStore {
     public DiskIdentity identity() { return identity; }
 
     @Override
-    public ReplayStatus replayStatus() { return new ReplayStatus(0, 0, damage, false, 0, 0, true); }
+    public ReplayStatus replayStatus() { return new ReplayStatus(0, 0, damage, false, true); }
 
     @Override
     public CompletableFuture<WriteResult> put(ShardPut put) {

@@ -20,6 +20,8 @@ public record DiskReport(DiskId disk, String path, Incarnation incarnation, Disk
     public static final String COMPARING = "comparing";
     /** The errorText of a disk that is not open because its OSD may not write there. */
     public static final String READ_ONLY = "read-only";
+    /** The errorText of a disk that is there and takes long to open. */
+    public static final String OPENING = "opening";
 
     /** Of one that is not open. */
     public DiskReport(DiskId disk, String path, Incarnation incarnation, DiskState state, long capacityBytes, long usedBytes,
