@@ -39,7 +39,10 @@ final class LateAnswers {
         return lasts ? Integer.bitCount(late) : 0;
     }
 
-    synchronized int count() { return Integer.bitCount(late); }
+    /** All of a slow disk: else each one that is found would speak against the next, to which its load goes. */
+    synchronized int count(long now) {
+        return slow(now) ? NEWEST : Integer.bitCount(late);
+    }
 
     synchronized boolean slow(long now) { return stays > 0 && until - now > 0; }
 

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -61,6 +62,7 @@ public final class OsdClient implements DiskHealth {
         private final LatencyWindow writes = new LatencyWindow();
         private final LateAnswers lateReads = new LateAnswers();
         private final LateAnswers lateWrites = new LateAnswers();
+        private final AtomicLong cellsRead = new AtomicLong();
         private volatile long suspectUntil;
         private volatile boolean suspected;
         /** Empty once it has given bytes again. */
@@ -102,6 +104,7 @@ public final class OsdClient implements DiskHealth {
         if (write) {
             row.writeLine.asked(from);
         }
+        long cellsBefore = row.cellsRead.get();
         CompletableFuture<Message> answer = rpc.call(osd.get().address(), request, deadline);
         return answer.whenComplete((response, failure) -> {
             long now = ticker.nanos();
@@ -111,31 +114,35 @@ public final class OsdClient implements DiskHealth {
             }
             if (response instanceof OsdResponse.CellData) {
                 row.overdueAt = OptionalLong.empty();
-                answered(request.disk(), now - from, now, row.reads, allReads, seen -> seen.lateReads);
+                answered(request.disk(), now - from, row.cellsRead.incrementAndGet() - cellsBefore, now, row.reads, allReads,
+                        seen -> seen.lateReads);
             } else if (response instanceof OsdResponse.ShardDurable) {
                 row.straggles.set(0);
-                answered(request.disk(), now - from, now, row.writes, allWrites, seen -> seen.lateWrites);
+                // Writes share a sync, however many they are.
+                answered(request.disk(), now - from, 1, now, row.writes, allWrites, seen -> seen.lateWrites);
             }
         });
     }
 
-    private void answered(DiskId disk, long took, long now, LatencyWindow own, PeerPace peers, Function<Seen, LateAnswers> kind) {
+    private void answered(DiskId disk, long took, long turns, long now, LatencyWindow own, PeerPace peers,
+            Function<Seen, LateAnswers> kind) {
         own.record(now, took);
         LateAnswers late = kind.apply(of(disk));
-        if (late.answered(now - took, now, peers.late(now, took)) >= MANY_LATE && othersAreOnTime(disk, kind) && late.found(now)) {
+        if (late.answered(now - took, now, peers.late(now, took, turns)) >= MANY_LATE && othersAreOnTime(disk, kind, now)
+                && late.found(now)) {
             log.warn("disk found slow, others are asked first disk={} what={} newestMillis={} medianOfAllMillis={}", disk,
                     peers == allReads ? "reads" : "writes", took / MILLI, peers.median(now) / MILLI);
         }
     }
 
     /** Where others are late, too, it is the load, the host or the network. */
-    private boolean othersAreOnTime(DiskId disk, Function<Seen, LateAnswers> kind) {
+    private boolean othersAreOnTime(DiskId disk, Function<Seen, LateAnswers> kind, long now) {
         int others = 0;
         int late = 0;
         for (Map.Entry<DiskId, Seen> other : seen.entrySet()) {
             if (!other.getKey().equals(disk)) {
                 others++;
-                late += kind.apply(other.getValue()).count();
+                late += kind.apply(other.getValue()).count(now);
             }
         }
         return late * 4 < others * LateAnswers.NEWEST;

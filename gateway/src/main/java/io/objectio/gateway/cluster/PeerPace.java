@@ -4,6 +4,8 @@ package io.objectio.gateway.cluster;
 final class PeerPace {
     /** Times the median of all. */
     private static final long FACTOR = 8;
+    /** The same for the time from one answer to the next. */
+    private static final long TURN_FACTOR = 2;
 
     private final LatencyWindow all = new LatencyWindow();
     private final long floorNanos;
@@ -15,11 +17,16 @@ final class PeerPace {
         this.minSamples = minSamples;
     }
 
-    /** Takes an answer in. */
-    boolean late(long now, long nanos) {
+    /**
+     * Takes an answer in. One that only stood in the queue of a busy disk is not late: to read around that disk would take four seeks for one.
+     *
+     * @param turns how many calls the disk has served in that time, with this one
+     */
+    boolean late(long now, long nanos, long turns) {
         all.record(now, nanos);
         LatencyWindow.Percentiles usual = all.percentiles(now);
-        return nanos > floorNanos && usual.count() >= minSamples && nanos > FACTOR * usual.p50();
+        return nanos > floorNanos && usual.count() >= minSamples && nanos > FACTOR * usual.p50()
+                && nanos / turns > TURN_FACTOR * usual.p50();
     }
 
     long median(long now) { return all.percentiles(now).p50(); }

@@ -15,9 +15,15 @@ import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One disk that takes a quarter of a second must not set the pace of all reads. */
 class SlowDiskTest {
@@ -124,5 +130,30 @@ class SlowDiskTest {
         osds.overdue(SLOW);
         read(SLOW, 1, Duration.ofMillis(1));
         assertThat(osds.slow(SLOW)).as("it was only a pause").isFalse();
+    }
+
+    @Test
+    void disksAreNotFoundSlowOneAfterTheOther() {
+        readAll(1_000, Duration.ofMillis(1));
+        List<DiskId> all = IntStream.rangeClosed(1, 6).mapToObj(TestCluster::disk).toList();
+        all.forEach(disk -> read(disk, 12, Duration.ofMillis(50)));
+        assertThat(all).filteredOn(osds::slow).containsExactly(SLOW, OTHER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, false", "40, true"})
+    void aLongQueueMakesNoDiskSlowThatServesItAsFastAsOthersWould(int millisEach, boolean slow) {
+        readAll(200, Duration.ofMillis(8));
+        Queue<CompletableFuture<Void>> queue = new ArrayDeque<>();
+        for (int i = 0; i < 100; i++) {
+            pause = new CompletableFuture<>();
+            queue.add(pause);
+            read(SLOW, 1, Duration.ZERO);
+            if (queue.size() == 16) {
+                now.addAndGet(Duration.ofMillis(millisEach).toNanos());
+                queue.remove().complete(null);
+            }
+        }
+        assertThat(osds.slow(SLOW)).isEqualTo(slow);
     }
 }
