@@ -41,7 +41,8 @@ final class RaftSettings {
         GrpcConfigKeys.Server.setHost(properties, host);
         GrpcConfigKeys.Server.setPort(properties, port);
         GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf("64MB"));
-        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 16);
+        // A follower syncs each batch by itself. With more on their way each has one entry, and a commit waits for all their syncs (decision 0032).
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 2);
         return properties;
     }
 
