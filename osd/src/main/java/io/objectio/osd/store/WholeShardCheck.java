@@ -20,8 +20,8 @@ import java.util.zip.CRC32C;
  * may still have what the disk has lost. Called on the disk's threads.
  */
 final class WholeShardCheck {
-    /** Of a large shard, read at once. */
-    private static final int CHECK_BYTES = 4 * Crc.GRANULE_BYTES;
+    /** Of a large shard, read at once: beside clients each read is a seek. */
+    private static final int CHECK_BYTES = DiskStore.LARGE_SHARD_BYTES;
     /** Holds the blocks of the longest record of a log. */
     private static final int BUFFER_BYTES = DiskStore.LARGE_SHARD_BYTES + (32 << 10);
     /** More than a disk has threads that check. Nobody waits for one: time that a thread waits counts as its disk's, and a disk that hangs has its own. */
