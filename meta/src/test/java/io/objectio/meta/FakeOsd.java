@@ -33,7 +33,7 @@ final class FakeOsd implements RpcHandler {
                     Integer crc = crcs.get(new Key(disk, shard));
                     return crc == null ? new OsdResponse.ShardCheck.Missing(shard) : new OsdResponse.ShardCheck.Intact(shard, 10, crc);
                 }).toList());
-            case OsdRequest.ListShards(var disk, var after, var limit) -> {
+            case OsdRequest.ListShards(var disk, var after, var limit, _) -> {
                 List<OsdResponse.ShardEntry> page = crcs.entrySet().stream()
                         .filter(row -> row.getKey().disk().equals(disk)
                                 && (after.isEmpty() || row.getKey().shard().compareTo(after.get()) > 0))

@@ -37,7 +37,7 @@ final class OfflineDisk implements AutoCloseable {
 
     DiskStore store() { return store; }
 
-    List<ShardId> shards() { return store.list(Optional.empty(), 10_000).join().stream().map(ShardEntry::shard).toList(); }
+    List<ShardId> shards() { return store.list(Optional.empty(), 10_000, true).join().stream().map(ShardEntry::shard).toList(); }
 
     /** Deletes a small shard; what is returned writes it again, to any disk. */
     ShardPut takeOut(ShardId shard) {

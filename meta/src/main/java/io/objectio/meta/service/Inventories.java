@@ -24,7 +24,8 @@ import java.util.concurrent.CompletableFuture;
 /** What all disks that can be read say they have, side by side, in pages of whole blobs. Blocking: for virtual threads. */
 final class Inventories {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
-    private static final int PAGE = 2_000;
+    /** Each may take three seeks. */
+    private static final int PAGE = 500;
     private static final int LAST_INDEX = 255;
 
     /** A shard on a disk, as the disk has it. */
@@ -52,7 +53,7 @@ final class Inventories {
         for (DiskRow disk : map.disks()) {
             Optional<String> address = map.osd(disk.osd()).map(OsdRow::address).filter(_ -> map.readable(disk.id()));
             if (address.isPresent()) {
-                calls.put(disk, rpc.call(address.get(), new OsdRequest.ListShards(disk.id(), after, PAGE), DEADLINE));
+                calls.put(disk, rpc.call(address.get(), new OsdRequest.ListShards(disk.id(), after, PAGE, true), DEADLINE));
             } else if (Superseded.by(map, disk).isEmpty()) {
                 silent.add(disk.osd() + " " + disk.path() + " is " + disk.state());
             }

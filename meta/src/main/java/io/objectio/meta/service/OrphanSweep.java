@@ -210,7 +210,7 @@ final class OrphanSweep {
         Optional<ShardId> after = behind;
         boolean more = true;
         while (more) {
-            Message answer = rpc.call(address, new OsdRequest.ListShards(disk.id(), after, PAGE), DEADLINE).join();
+            Message answer = rpc.call(address, new OsdRequest.ListShards(disk.id(), after, PAGE, false), DEADLINE).join();
             if (!(answer instanceof OsdResponse.ShardPage(var shards, var further))) {
                 answer.payload().release();
                 log.info("inventory could not be read disk={} answer={}", disk.id(), answer);

@@ -208,7 +208,7 @@ final class Verifier {
         Optional<String> address = map.disk(disk).flatMap(row -> map.osd(row.osd())).map(OsdRow::address);
         List<String> problems = new ArrayList<>();
         if (address.isPresent()) {
-            Message answer = call(address.get(), new OsdRequest.ListShards(disk, after, INVENTORY_PAGE));
+            Message answer = call(address.get(), new OsdRequest.ListShards(disk, after, INVENTORY_PAGE, false));
             if (answer instanceof OsdResponse.ShardPage(var shards, var more)) {
                 // Nothing is deleted on a disk that FAILED: what it has is looked through when it comes back.
                 boolean kept = ShardChecks.isFailed(map, disk);

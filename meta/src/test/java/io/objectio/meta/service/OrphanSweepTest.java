@@ -196,6 +196,7 @@ class OrphanSweepTest {
     }
 
     private Message list(OsdRequest.ListShards list) {
+        assertThat(list.lookAtFiles()).as("hours of seeks on a full disk").isFalse();
         if (listingFails) {
             return new OsdResponse.Refused(OsdResponse.Reason.DISK_AWAY, "as the test says");
         }

@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
 final class InventoryComparison {
     private static final Logger log = LoggerFactory.getLogger(InventoryComparison.class);
     private static final int PAGE = MetaRequest.CompareInventory.MAX_SHARDS;
+    private static final long SHARDS_PER_LINE = 200_000;
     private static final Duration AGAIN = Duration.ofSeconds(1);
     private static final Duration SOON = Duration.ofMillis(20);
 
@@ -102,6 +103,10 @@ final class InventoryComparison {
                 log.debug("comparison to be tried again disk={} cause={}", run.disk(), String.valueOf(failure));
                 scheduler.schedule(AGAIN, () -> attempt(run, before));
             } else {
+                if (found.present() / SHARDS_PER_LINE > before.present() / SHARDS_PER_LINE) {
+                    log.info("disk is being compared disk={} shards={} of={} lost={}", run.disk(), found.present(),
+                            run.store.stats().shardCount(), found.lost());
+                }
                 // not from this stack: with a server in the same process answers may come at once
                 scheduler.schedule(Duration.ZERO, () -> attempt(run, found));
             }
@@ -109,7 +114,7 @@ final class InventoryComparison {
     }
 
     private CompletableFuture<Found> page(DiskStore store, Found before) {
-        return store.list(before.upTo(), PAGE).thenCompose(entries -> {
+        return store.list(before.upTo(), PAGE, true).thenCompose(entries -> {
             Optional<ShardId> upTo = entries.size() == PAGE ? Optional.of(entries.getLast().shard()) : Optional.empty();
             // The index has what the start found damaged, too.
             Set<ShardId> damaged = store.replayStatus().damage().stream().flatMap(one -> one.shard().stream()).collect(Collectors.toSet());

@@ -267,7 +267,7 @@ final class DiskScrub {
             return Optional.empty();
         }
         try {
-            List<ShardEntry> page = store.list(after, PAGE).get();
+            List<ShardEntry> page = store.list(after, PAGE, true).get();
             note = "";
             return usable() ? Optional.of(page) : Optional.empty();
         } catch (ExecutionException e) {

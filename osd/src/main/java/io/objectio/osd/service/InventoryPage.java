@@ -13,21 +13,18 @@ import java.util.concurrent.CompletableFuture;
 final class InventoryPage {
     /** 10,000 rows of 37 bytes fit a frame many times. */
     static final int MAX_LIMIT = 10_000;
-    /** Each may be a look at a file, and a disk that takes long counts as hung. */
-    private static final int AT_ONCE = 2_000;
 
     private InventoryPage() {}
 
     /** The last page is the one with more = false; every other one has at least one row, from which the next page begins. */
-    static CompletableFuture<OsdResponse> read(DiskStore store, Optional<ShardId> after, int limit) {
-        int count = Math.min(limit, AT_ONCE);
-        return store.list(after, count).thenCompose(entries -> {
-            boolean more = entries.size() == count;
+    static CompletableFuture<OsdResponse> read(DiskStore store, Optional<ShardId> after, int limit, boolean lookAtFiles) {
+        return store.list(after, limit, lookAtFiles).thenCompose(entries -> {
+            boolean more = entries.size() == limit;
             List<OsdResponse.ShardEntry> shards = entries.stream().filter(entry -> !entry.lost())
                     .map(entry -> new OsdResponse.ShardEntry(entry.shard(), entry.length(), entry.shardCrc())).toList();
             if (shards.isEmpty() && more) {
                 ShardEntry last = entries.getLast();
-                return read(store, Optional.of(last.shard()), limit);
+                return read(store, Optional.of(last.shard()), limit, lookAtFiles);
             }
             return CompletableFuture.completedFuture(new OsdResponse.ShardPage(shards, more));
         }).exceptionallyCompose(failure -> failure.getCause() instanceof NotListedException why

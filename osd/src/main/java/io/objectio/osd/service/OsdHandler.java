@@ -94,13 +94,13 @@ public final class OsdHandler implements RpcHandler {
             case OsdRequest.DeleteShards(_, var shards) -> shards.isEmpty() || shards.size() > MAX_DELETE
                     ? done(badCount("DeleteShards", shards.size(), MAX_DELETE))
                     : store.delete(shards).thenApply(Reasons::of);
-            case OsdRequest.ListShards(_, var after, var limit) -> {
+            case OsdRequest.ListShards(_, var after, var limit, var lookAtFiles) -> {
                 if (limit < 1 || limit > InventoryPage.MAX_LIMIT) {
                     yield done(badCount("ListShards", limit, InventoryPage.MAX_LIMIT));
                 }
                 yield store.stats().state() == DiskState.AWAY
                         ? done(Reasons.unavailable(DiskState.AWAY, store.stats().stateCause()))
-                        : InventoryPage.read(store, after, limit);
+                        : InventoryPage.read(store, after, limit, lookAtFiles);
             }
             case OsdRequest.ControlDisk order -> services.control().control(order);
             case OsdRequest.ArmFault order -> services.control().fault(order);

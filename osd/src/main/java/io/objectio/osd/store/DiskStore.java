@@ -96,8 +96,12 @@ public interface DiskStore extends AutoCloseable {
     /** Deletes; one result per shard in the order given. What is absent is Deleted: deleting any number of times is fine. */
     CompletableFuture<List<DeleteResult>> delete(List<ShardId> shards);
 
-    /** Shards by id, greater than after, at most limit (1 to 10,000): a page of the inventory, with what is lost of it. May fail with {@link NotListedException}. */
-    CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit);
+    /**
+     * Shards by id, greater than after, at most limit (1 to 10,000): a page of the inventory, with what is lost of it. May fail with {@link NotListedException}.
+     *
+     * @param lookAtFiles of large shards, whether they are gone: seeks for each
+     */
+    CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit, boolean lookAtFiles);
 
     /** What a service of this disk has noted under the name; empty if nothing, or nothing that can be read. */
     CompletableFuture<Optional<Bytes>> note(String name);

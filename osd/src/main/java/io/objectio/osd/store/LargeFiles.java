@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: {@link #tick} by one; the work runs on that of compaction.
  */
 final class LargeFiles {
-    /** On average: a directory is looked through in one go. */
-    static final int FILES_PER_TICK = 2_000;
+    /** About ten blocks of a directory, each a seek. On average: a directory is looked through in one go. */
+    static final int FILES_PER_TICK = 500;
     private static final Logger log = LoggerFactory.getLogger(LargeFiles.class);
 
     private final DiskIo io;

@@ -53,8 +53,7 @@ final class LogDiskStore implements DiskStore {
                 parts.way(), config.compactionBytesPerSecond(), parts.ticker());
         this.cached = new CachedShards(parts.ticker());
         ShardReader reader = new ShardReader(parts, config.maxCachedHeads(), this::present, cached);
-        this.reads = new ShardReads(parts, gate, reader,
-                new Inventory(parts.io(), parts.layout(), parts.log(), this::present));
+        this.reads = new ShardReads(parts, gate, reader, new Inventory(parts, gate, this::present));
         this.writes = new ShardWrites(parts, gate, new ShardCommits(parts, gate, reads, new Quarantine(parts, cached)), config,
                 large.firstNumber(), compaction::deleted);
         this.upkeep = new StoreUpkeep(parts, gate, config, identity, writes, compaction);
@@ -111,7 +110,9 @@ final class LogDiskStore implements DiskStore {
     public CompletableFuture<Optional<Long>> checkHeaders(long at) { return headers.step(at); }
 
     @Override
-    public CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit) { return reads.list(after, limit); }
+    public CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit, boolean lookAtFiles) {
+        return reads.list(after, limit, lookAtFiles);
+    }
 
     @Override
     public void tick() {

@@ -97,12 +97,12 @@ final class ShardReads {
                 .orElseGet(() -> CompletableFuture.completedFuture(new ShardVerification.Busy(shard)));
     }
 
-    CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit) {
+    CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit, boolean lookAtFiles) {
         if (limit < 1 || limit > 10_000) {
             throw new IllegalArgumentException("a page of " + limit + " shards is outside 1..10000");
         }
         // No page is something else than an empty one, which says that there is nothing behind.
-        return parts.backgroundReads().<Listed>submit(() -> listNow(after, limit), why -> new Listed(List.of(), why))
+        return parts.backgroundReads().<Listed>submit(() -> listNow(after, limit, lookAtFiles), why -> new Listed(List.of(), why))
                 .map(queued -> queued.thenApply(Listed::page))
                 .orElseGet(() -> CompletableFuture.failedFuture(new NotListedException("the read queue is full or closed")));
     }
@@ -117,9 +117,11 @@ final class ShardReads {
         }
     }
 
-    private Listed listNow(Optional<ShardId> after, int limit) {
+    private Listed listNow(Optional<ShardId> after, int limit, boolean lookAtFiles) {
         try {
-            return new Listed(inventory.page(after, limit), "");
+            return new Listed(inventory.page(after, limit, lookAtFiles), "");
+        } catch (NotListedException e) {
+            return new Listed(List.of(), String.valueOf(e.getMessage()));
         } catch (DiskIoException e) {
             parts.health().readFailed(e);
             return new Listed(List.of(), "no inventory: " + e.getMessage());

@@ -106,6 +106,11 @@ final class WorkPool implements AutoCloseable {
         });
     }
 
+    /** The work on this thread does not hang: its time counts from now. */
+    void goesOn() {
+        running.computeIfPresent(Thread.currentThread(), (_, work) -> new Running(ticker.nanos(), work.giveUp()));
+    }
+
     /** When the longest-running work began, in ticker nanoseconds. */
     Optional<Long> oldest() {
         return running.values().stream().map(Running::since).min(Long::compare);

@@ -291,7 +291,7 @@ public final class MemoryStore implements DiskStore {
     public List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts) { return puts.stream().map(this::put).toList(); }
 
     @Override
-    public CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit) {
+    public CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit, boolean lookAtFiles) {
         if (listingFails) {
             return CompletableFuture.failedFuture(new NotListedException("Input/output error"));
         }

@@ -403,18 +403,18 @@ class OsdHandlerTest {
             ask(cell(shard(blob), bytes(10 + blob), 0, 10 + blob, EPOCH), GATEWAY);
         }
         store.quarantined.addAll(List.of(shard(1), shard(2)));
-        OsdResponse.ShardPage first = (OsdResponse.ShardPage) ask(new OsdRequest.ListShards(DISK, Optional.empty(), 2), META);
+        OsdResponse.ShardPage first = (OsdResponse.ShardPage) ask(new OsdRequest.ListShards(DISK, Optional.empty(), 2, true), META);
         assertThat(first.shards()).extracting(OsdResponse.ShardEntry::shard).containsExactly(shard(3), shard(4));
         assertThat(first.more()).isTrue();
-        OsdResponse.ShardPage second = (OsdResponse.ShardPage) ask(new OsdRequest.ListShards(DISK, Optional.of(shard(4)), 2), META);
+        OsdResponse.ShardPage second = (OsdResponse.ShardPage) ask(new OsdRequest.ListShards(DISK, Optional.of(shard(4)), 2, true), META);
         assertThat(second.shards()).containsExactly(new OsdResponse.ShardEntry(shard(5), 15, Crc.of(bytes(15), 0, 15)));
         assertThat(second.more()).isFalse();
-        refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 0), META), Reason.BAD_REQUEST);
-        refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 10_001), META), Reason.BAD_REQUEST);
+        refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 0, true), META), Reason.BAD_REQUEST);
+        refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 10_001, true), META), Reason.BAD_REQUEST);
         store.listingFails = true;
-        refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 10), META), Reason.DISK_FAILED);
+        refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 10, true), META), Reason.DISK_FAILED);
         store.state = DiskState.AWAY;
-        refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 10), META), Reason.DISK_AWAY);
+        refused(ask(new OsdRequest.ListShards(DISK, Optional.empty(), 10, true), META), Reason.DISK_AWAY);
     }
 
     @Test
@@ -432,7 +432,7 @@ class OsdHandlerTest {
     void refusesRolesThatMayNotAsk() {
         byte[] all = bytes(10);
         for (OsdRequest request : Arrays.asList(cell(shard(1), all, 0, 10, EPOCH), new OsdRequest.ReadCell(DISK, shard(1), 0, 10),
-                new OsdRequest.ListShards(DISK, Optional.empty(), 10))) {
+                new OsdRequest.ListShards(DISK, Optional.empty(), 10, true))) {
             assertRefused(request, new RpcPeer(RpcPeer.Role.CLIENT, "AK", 5));
         }
         assertRefused(new OsdRequest.DeleteShards(DISK, List.of(shard(1))), GATEWAY);

@@ -160,9 +160,9 @@ class DiskStoreTest {
         for (int i = 0; i < 2000; i += 97) {
             assertReads(store, Shards.id(i), Shards.bytes(i, 1024));
         }
-        List<ShardEntry> page = store.list(Optional.empty(), 10_000).join();
+        List<ShardEntry> page = store.list(Optional.empty(), 10_000, true).join();
         assertThat(page).hasSize(2000).isSortedAccordingTo((a, b) -> a.shard().compareTo(b.shard()));
-        assertThat(store.list(Optional.of(page.get(10).shard()), 5).join()).isEqualTo(page.subList(11, 16));
+        assertThat(store.list(Optional.of(page.get(10).shard()), 5, true).join()).isEqualTo(page.subList(11, 16));
     }
 
     private static ShardWrite begin(DiskStore store, Object owner, ShardHead head) {

@@ -66,7 +66,7 @@ class DisksChangePlacesTest {
 
     private void assertHasOnly(Path root, int number) throws DiskRefused {
         try (DiskStore store = open(root)) {
-            assertThat(store.list(Optional.empty(), 10).join()).extracting(ShardEntry::shard).containsExactly(Shards.id(number));
+            assertThat(store.list(Optional.empty(), 10, true).join()).extracting(ShardEntry::shard).containsExactly(Shards.id(number));
             assertThat(store.verify(Shards.id(number)).join()).isInstanceOf(ShardVerification.Intact.class);
         }
     }

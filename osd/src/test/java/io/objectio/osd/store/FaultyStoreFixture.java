@@ -10,6 +10,7 @@ import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import io.objectio.osd.disk.DiskFormatter;
+import io.objectio.osd.disk.DiskIo;
 import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.FailureLimits;
 import io.objectio.osd.disk.FaultyDisk;
@@ -50,7 +51,7 @@ abstract class FaultyStoreFixture {
 
     DiskStore open() throws DiskRefused { return open(disk, indexes); }
 
-    DiskStore open(FaultyDisk on, MemoryIndexes with) throws DiskRefused {
+    DiskStore open(DiskIo on, MemoryIndexes with) throws DiskRefused {
         return new DiskStoreOpener(on, with, Clock.system(), nanos::get, RandomSource.seeded(mounts.incrementAndGet()), memory, ledger)
                 .open(root, CLUSTER, config(), (_, _, _) -> {});
     }

@@ -111,7 +111,7 @@ class LargeShardFaultsTest extends FaultyStoreFixture {
             assertThat(get(put(store, 9))).isInstanceOf(WriteResult.Stored.class);
             disk.unlink(largeFile(7));
 
-            assertThat(get(store.list(Optional.empty(), 100))).filteredOn(ShardEntry::lost).extracting(ShardEntry::shard)
+            assertThat(get(store.list(Optional.empty(), 100, true))).filteredOn(ShardEntry::lost).extracting(ShardEntry::shard)
                     .containsExactly(Shards.id(7));
         }
     }

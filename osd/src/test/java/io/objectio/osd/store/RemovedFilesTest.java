@@ -40,7 +40,7 @@ class RemovedFilesTest extends FaultyStoreFixture {
             Ticks.until(store, DiskState.FAILED);
         }
         try (DiskStore store = open()) {
-            assertThat(get(store.list(Optional.empty(), 10))).filteredOn(ShardEntry::lost).extracting(ShardEntry::shard)
+            assertThat(get(store.list(Optional.empty(), 10, true))).filteredOn(ShardEntry::lost).extracting(ShardEntry::shard)
                     .containsExactly(Shards.id(1));
             assertThat(verify(store, 2)).isInstanceOf(ShardVerification.Intact.class);
             assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);

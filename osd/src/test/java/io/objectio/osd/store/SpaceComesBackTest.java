@@ -209,7 +209,7 @@ class SpaceComesBackTest {
         delete(store, LongStream.of(1000));
         for (int i = 0; i < 5; i++) {
             assertThat(store.checkpoint().join()).isFalse();
-            assertThat(store.list(Optional.empty(), 10)).failsWithin(Duration.ofSeconds(20));
+            assertThat(store.list(Optional.empty(), 10, true)).failsWithin(Duration.ofSeconds(20));
             pass(store, 1);
             assertThat(store.stats().state()).isEqualTo(DiskState.FULL);
         }
@@ -218,7 +218,7 @@ class SpaceComesBackTest {
         disk.space(1L << 40, 1L << 40);
         pass(store, 40);
         Ticks.until(store, DiskState.HEALTHY);
-        assertThat(store.list(Optional.empty(), 1000).join()).hasSize(15);
+        assertThat(store.list(Optional.empty(), 1000, true).join()).hasSize(15);
         put(store, 300, 301);
         store.close();
         store = open();

@@ -303,7 +303,7 @@ class StoreModelTest {
         }
         List<ShardEntry> listed;
         try {
-            listed = get(store.list(Optional.empty(), 1000));
+            listed = get(store.list(Optional.empty(), 1000, true));
         } catch (ExecutionException e) {
             // The store's own threads count towards the cut, so it may come between the reads and the list.
             assertThat(e).hasMessageContaining("the power is off");

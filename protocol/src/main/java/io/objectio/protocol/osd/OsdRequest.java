@@ -65,8 +65,12 @@ public sealed interface OsdRequest extends Message {
         public DeleteShards { shards = List.copyOf(shards); }
     }
 
-    /** A page of the inventory in order of shard id, behind after. */
-    record ListShards(DiskId disk, Optional<ShardId> after, int limit) implements OsdRequest {}
+    /**
+     * A page of the inventory in order of shard id, behind after.
+     *
+     * @param lookAtFiles leaves out large shards whose files are gone, which may take seeks for each
+     */
+    record ListShards(DiskId disk, Optional<ShardId> after, int limit, boolean lookAtFiles) implements OsdRequest {}
 
     int MAX_READ_BYTES = 2 << 20;
 

@@ -15,7 +15,7 @@ final class MessageTypes {
     static final int READ_CELL = 0x0103;
     static final int VERIFY_SHARDS = 0x0104;
     static final int DELETE_SHARDS = 0x0105;
-    static final int LIST_SHARDS = 0x0106;
+    static final int LIST_SHARDS = 0x0107;
     static final int CONTROL_DISK = 0x0147;
 
     static final int DESCRIBE_SHARD = 0x0137;

@@ -71,7 +71,8 @@ final class OsdCodecs {
             case ReadCell(_, var shard, var offset, var length) -> out.shard(shard).i64(offset).i32(length);
             case VerifyShards(_, var shards) -> out.list(shards, FieldWriter::shard);
             case DeleteShards(_, var shards) -> out.list(shards, FieldWriter::shard);
-            case ListShards(_, var after, var limit) -> out.optional(after, FieldWriter::shard).i32(limit);
+            case ListShards(_, var after, var limit, var lookAtFiles) ->
+                out.optional(after, FieldWriter::shard).i32(limit).bool(lookAtFiles);
             case ControlDisk(_, var path, var action, var incarnation, var force, var dryRun) -> {
                 out.text(path);
                 Fields.putEnum(out, action);
@@ -114,7 +115,7 @@ final class OsdCodecs {
             case MessageTypes.LIST_SHARDS -> {
                 DiskId disk = Fields.getDisk(in);
                 Optional<ShardId> after = in.optional(FieldReader::shard);
-                yield Optional.of(new ListShards(disk, after, in.i32()));
+                yield Optional.of(new ListShards(disk, after, in.i32(), in.bool()));
             }
             case MessageTypes.ARM_FAULT -> {
                 DiskId disk = Fields.getDisk(in);

@@ -142,7 +142,7 @@ final class Samples {
         return List.of(new OsdRequest.WriteCell(DISK, SHARD, Epoch.of(1, 5), 1 << 20, 256 << 10, CrcList.of(7), seal, payload()),
                 new OsdRequest.AbandonShard(DISK, SHARD), new OsdRequest.ReadCell(DISK, SHARD, 65536, 1000),
                 new OsdRequest.VerifyShards(DISK, List.of(SHARD)), new OsdRequest.DeleteShards(DISK, List.of(SHARD, SHARD)),
-                new OsdRequest.ListShards(DISK, Optional.of(SHARD), 1000), new OsdRequest.DescribeShard(DISK, SHARD),
+                new OsdRequest.ListShards(DISK, Optional.of(SHARD), 1000, true), new OsdRequest.DescribeShard(DISK, SHARD),
                 new OsdRequest.SumBlob(DISK, SHARD.pg(), SHARD.blob(), CodingScheme.RS_4_2, 4096,
                         List.of(new RebuildBlob.Place(3, DISK, "osd1:9200")), List.of(new OsdRequest.SumBlob.Run(1, 2))),
                 new OsdRequest.RebuildShards(DISK,
