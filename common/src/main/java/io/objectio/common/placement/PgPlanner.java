@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
@@ -76,8 +77,13 @@ public final class PgPlanner {
             long firstNumber, ToLongFunction<DiskRow> room) {
         Map<DiskId, Integer> groups = new HashMap<>();
         writable.forEach(disk -> groups.put(disk.id(), 0));
+        Map<DiskId, Integer> dataSlots = new HashMap<>();
+        Consumer<PgRow> count = pg -> {
+            pg.slots().forEach(slot -> groups.merge(slot.current(), 1, Integer::sum));
+            pg.slots().subList(0, scheme.k()).forEach(slot -> dataSlots.merge(slot.current(), 1, Integer::sum));
+        };
         open.stream().filter(pg -> map.writability(pg) == Writability.WRITABLE && pg.slots().stream().noneMatch(Slot::moving))
-                .forEach(pg -> pg.slots().forEach(slot -> groups.merge(slot.current(), 1, Integer::sum)));
+                .forEach(count);
         SpreadBound bound = SpreadBound.of(writable, scheme);
         List<PgRow> plan = new ArrayList<>();
         while (plan.size() < MAX_GROUPS) {
@@ -90,9 +96,12 @@ public final class PgPlanner {
             List<DiskId> disks = Placer.place(writable, List.of(neediest), bound,
                     disk -> weight(room.applyAsLong(disk), groupsOf(groups, disk)), id.value(),
                     scheme.shardCount());
-            disks.forEach(disk -> groups.merge(disk, 1, Integer::sum));
             // The neediest disk would always be data shard 0: turn the slots so that every disk gets every index.
-            plan.add(group(id, scheme, generation, turned(disks, (int) (id.number() % disks.size()))));
+            List<DiskId> slots = turned(disks, (int) (id.number() % disks.size()));
+            // Clients read data shards, so parity goes to the disks that have most of those.
+            slots.sort(Comparator.comparingInt(disk -> dataSlots.getOrDefault(disk, 0)));
+            plan.add(group(id, scheme, generation, slots));
+            count.accept(plan.getLast());
         }
         return plan;
     }

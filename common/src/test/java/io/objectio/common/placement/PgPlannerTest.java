@@ -18,9 +18,11 @@ import io.objectio.common.id.Epoch;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -145,5 +147,23 @@ class PgPlannerTest {
         List<DiskRow> disks = map.disks().stream().map(disk -> disk.withState(states.getOrDefault((int) disk.id().low(), disk.state())))
                 .toList();
         return new ClusterMap(map.cluster(), map.epoch(), map.osds(), disks, map.pgs());
+    }
+
+    /** Healthy reads ask only for data shards. */
+    @Test
+    void disksShareTheDataSlots() {
+        for (int disks : new int[]{6, 8, 12, 50}) {
+            DoubleSummaryStatistics busiestToMean = new DoubleSummaryStatistics();
+            for (int firstNumber = 1; firstNumber < 500; firstNumber += 10) {
+                Map<DiskId, Long> data = PgPlanner.plan(cluster(disks, List.of()), Set.of(), SCHEME, 1, firstNumber, DiskRow::capacityBytes)
+                        .stream().flatMap(pg -> pg.slots().stream().limit(SCHEME.k()))
+                        .collect(Collectors.groupingBy(Slot::current, Collectors.counting()));
+
+                assertThat(data.values()).as("%d disks", disks).hasSize(disks);
+                LongSummaryStatistics slots = data.values().stream().mapToLong(Long::longValue).summaryStatistics();
+                busiestToMean.accept(slots.getMax() / slots.getAverage());
+            }
+            assertThat(busiestToMean.getAverage()).as("%d disks", disks).isLessThan(1.4);
+        }
     }
 }
