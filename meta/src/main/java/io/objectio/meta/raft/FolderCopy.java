@@ -7,6 +7,7 @@ import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.protocol.wire.WireException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
@@ -29,6 +30,7 @@ public final class FolderCopy {
     private static final String RAFT = "raft";
     private static final String CURRENT = "current";
     private static final List<String> IDENTITY = List.of("identity.a", "identity.b");
+    private static final int MAX_TRIES = 3;
 
     /** Returns when the member's log is on stable storage up to that index, and so can never be shorter than a copy of it. */
     interface Synced {
@@ -90,6 +92,19 @@ public final class FolderCopy {
      * @return the last entry that it has now, on stable storage
      */
     public LogPosition refresh(Path copy) throws IOException {
+        for (int tries = 1;; tries++) {
+            try {
+                return refreshOnce(copy);
+            } catch (NoSuchFileException e) {
+                // The member renames a segment that is full, and removes old ones and old checkpoints.
+                if (tries == MAX_TRIES) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private LogPosition refreshOnce(Path copy) throws IOException {
         Path log = copy.resolve(current(group));
         boolean anew = !FileLookup.isDirectory(log);
         if (anew) {

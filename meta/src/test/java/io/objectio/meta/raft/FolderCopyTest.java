@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,5 +148,28 @@ class FolderCopyTest {
                     .hasMessageContaining("is not empty");
         }
         assertThat(FolderCopy.find(directory.resolve("nothing"))).isEmpty();
+    }
+
+    @Test
+    void segmentThatIsClosedWhileItIsCopiedIsNoFailureOfTheDisk() throws Exception {
+        Path member = directory.resolve("member");
+        try (Members.Member running = Members.startAlone(member)) {
+            running.awaitReady();
+            put(running, 1);
+            running.raft().checkpoint().get(20, TimeUnit.SECONDS);
+            put(running, 10);
+        }
+        Path group = StableFiles.list(member.resolve("raft")).stream().filter(Files::isDirectory).findFirst().orElseThrow();
+        LogFolder.Segment open = LogFolder.segments(group.resolve("current")).getLast();
+        FolderCopy copies = new FolderCopy(member, List.of(), UUID.fromString(group.getFileName().toString()), last -> {
+            if (Files.exists(open.file())) {
+                Files.move(open.file(), open.file().resolveSibling("log_" + open.start() + "-" + last));
+            }
+        });
+
+        copies.refresh(copy());
+
+        assertThat(open.file()).doesNotExist();
+        assertRestores(11);
     }
 }
