@@ -58,7 +58,7 @@ final class ModelRpc implements Rpc {
                 new OsdResponse.Verified(shards.stream().map(shard -> check(cluster.disk(disk), shard)).toList());
             case OsdRequest.RebuildShards(var _, var blobs) ->
                 new OsdResponse.Rebuilt(blobs.stream().map(blob -> rebuild(address, blob)).toList(),
-                        new OsdResponse.Foreground(0, 0, 0, 0));
+                        new OsdResponse.Foreground(0, 0, 0, 0, false));
             default -> throw new AssertionError("not expected: " + request);
         });
     }

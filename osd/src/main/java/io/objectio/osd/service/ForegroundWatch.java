@@ -47,7 +47,7 @@ final class ForegroundWatch {
         }
     }
 
-    Foreground now() {
+    Foreground now(boolean seeks) {
         long now = ticker.nanos();
         int[] recent;
         synchronized (this) {
@@ -65,7 +65,7 @@ final class ForegroundWatch {
         int samples = recent.length;
         int p99 = Math.max(samples / 2, Math.min((int) (samples * 99L / 100), samples - 1 - SLOWEST_LEFT_OUT));
         return samples == 0
-                ? new Foreground(running.get(), 0, 0, 0)
-                : new Foreground(running.get(), samples, recent[samples / 2], recent[p99]);
+                ? new Foreground(running.get(), 0, 0, 0, seeks)
+                : new Foreground(running.get(), samples, recent[samples / 2], recent[p99], seeks);
     }
 }

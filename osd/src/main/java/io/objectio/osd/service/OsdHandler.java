@@ -120,7 +120,8 @@ public final class OsdHandler implements RpcHandler {
             return done(wrong.get());
         }
         return services.rebuilder().rebuild(store, request.blobs())
-                .map(results -> results.<OsdResponse>thenApply(list -> new OsdResponse.Rebuilt(list, foreground.now())))
+                .map(results -> results.<OsdResponse>thenApply(
+                        list -> new OsdResponse.Rebuilt(list, foreground.now(disks.open().stream().anyMatch(DiskStore::seeks)))))
                 .orElseGet(() -> done(new Refused(Reason.BUSY, "this OSD has as many rebuilds as it takes at once")));
     }
 

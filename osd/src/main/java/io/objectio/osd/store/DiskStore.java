@@ -103,6 +103,9 @@ public interface DiskStore extends AutoCloseable {
      */
     CompletableFuture<List<ShardEntry>> list(Optional<ShardId> after, int limit, boolean lookAtFiles);
 
+    /** Whether repair has found that its device seeks. */
+    boolean seeks();
+
     /** What a service of this disk has noted under the name; empty if nothing, or nothing that can be read. */
     CompletableFuture<Optional<Bytes>> note(String name);
 

@@ -196,7 +196,8 @@ public final class DiskStoreOpener {
                     WorkPool.background("compact-" + name, 1, MAINTENANCE_QUEUE, ticker),
                     new WorkPool("watch-" + name, 1, WATCH_QUEUE, ticker),
                     reads, writes, method,
-                    ways.computeIfAbsent(superblock.device(), _ -> new RightOfWay(ticker, processors::restNanos, LockSupport::parkNanos)));
+                    ways.computeIfAbsent(superblock.device(),
+                            _ -> new RightOfWay(root.toString(), ticker, processors::restNanos, LockSupport::parkNanos)));
             DiskIdentity identity = new DiskIdentity(current.disk(), current.cluster(), current.osd(), current.incarnation(),
                     new DiskMount(current.openings()), current.highestGeneration(), root);
             LogDiskStore store = new LogDiskStore(parts, config, identity, status, large);

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A shard of 1 MiB or more: a file that is written as the cells come. At the end the file is synced, then its directory, and then the shard
- * begins to exist by a record in the log. Until that record is durable the file is nothing, and a start removes it.
+ * begins to exist by a record in the log. Until that record is durable the file is nothing, and {@link LargeFiles} removes it after the next start.
  *
  * <p>Steps run one after another on the disk's file threads; the chain's tail is the last step's result, and a bad one runs through to the end.
  */

@@ -115,6 +115,9 @@ final class LogDiskStore implements DiskStore {
     }
 
     @Override
+    public boolean seeks() { return parts.way().seeks(); }
+
+    @Override
     public void tick() {
         upkeep.tick();
         cached.tick();

@@ -12,11 +12,6 @@ import java.util.concurrent.TimeUnit;
  * semaphore also wakes the one behind it, for nothing. Threads: any.
  */
 final class RepairRoom {
-    /** What a client finds before it in the device's queue; enough that the device works while bytes are checked. */
-    private static final int ROOM_BYTES = 4 * DiskStore.MAX_READ_BYTES;
-    /** What is slow or hangs counts for so long. */
-    private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
-
     /** Closed when the read or write has ended. */
     final class Turn implements AutoCloseable {
         private final long bytes;
@@ -30,19 +25,26 @@ final class RepairRoom {
     }
 
     private final Ticker ticker;
+    private final long roomBytes;
+    private final long turnNanos;
     private final Queue<Turn> waiting = new ArrayDeque<>();
     /** The oldest first. */
     private final Queue<Turn> inside = new ArrayDeque<>();
     private long usedBytes;
 
-    RepairRoom(Ticker ticker) { this.ticker = ticker; }
+    /** longestTurn: what is slow or hangs counts for so long. */
+    RepairRoom(Ticker ticker, long roomBytes, Duration longestTurn) {
+        this.ticker = ticker;
+        this.roomBytes = roomBytes;
+        this.turnNanos = longestTurn.toNanos();
+    }
 
     /** Waits for room, for all of it at most; a thread that is interrupted goes on without. */
     Turn enter(long bytes) {
-        Turn turn = new Turn(Math.min(bytes, ROOM_BYTES));
+        Turn turn = new Turn(Math.min(bytes, roomBytes));
         join(turn);
         try {
-            while (!turn.begun.await(TURN_NANOS, TimeUnit.NANOSECONDS)) {
+            while (!turn.begun.await(turnNanos, TimeUnit.NANOSECONDS)) {
                 letIn();
             }
         } catch (InterruptedException e) {
@@ -74,10 +76,10 @@ final class RepairRoom {
 
     private synchronized void letIn() {
         long now = ticker.nanos();
-        while (!inside.isEmpty() && now - inside.element().since >= TURN_NANOS) {
+        while (!inside.isEmpty() && now - inside.element().since >= turnNanos) {
             usedBytes -= inside.remove().bytes;
         }
-        while (!waiting.isEmpty() && usedBytes + waiting.element().bytes <= ROOM_BYTES) {
+        while (!waiting.isEmpty() && usedBytes + waiting.element().bytes <= roomBytes) {
             begin(waiting.remove(), now);
         }
     }

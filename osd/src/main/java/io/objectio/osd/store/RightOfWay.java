@@ -11,20 +11,26 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0018).
+ * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0018, 0033).
  *
  * <pre>
  * a read or write for repair, where          does
  * no client has read for two seconds         go at once
+ * the device seeks, and another is at work   wait for its end, or for half a second of it
  * 8 MiB of repair are under way              wait for some of it to end; what is slow or hangs counts for a tenth of a second
  * a client reads, or processors are short    wait, for at most 10 ms a MiB
  * </pre>
  *
- * <p>So clients cannot stop a repair, however many they are. A byte that repair writes counts twice until it is synced.
+ * <p>So clients cannot stop a repair, however many they are. A byte that repair writes counts twice until it is synced. At a device that seeks, those who write are clients too.
  *
  * <p>Threads: any. A client's read takes no lock here: a thread of low priority might hold it.
  */
 final class RightOfWay {
+    /** What a client finds before it in the device's queue; enough that the device works while bytes are checked. */
+    private static final int ROOM_BYTES = 4 * DiskStore.MAX_READ_BYTES;
+    private static final Duration ROOM_TURN = Duration.ofMillis(100);
+    /** Some sixty seeks. */
+    private static final Duration ARM_TURN = Duration.ofMillis(500);
     private static final long CLIENTS_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long PATIENCE_NANOS_PER_BYTE = 10;
     /** About a read of a small shard. */
@@ -33,7 +39,7 @@ final class RightOfWay {
     /** A device takes longer to write and flush a byte than to read it. */
     private static final long WRITE_WEIGHT = 2;
 
-    interface Read<T, E extends Exception> {
+    interface Work<T, E extends Exception> {
         T get() throws E;
     }
 
@@ -41,13 +47,18 @@ final class RightOfWay {
     private final LongSupplier processorsRest;
     private final LongConsumer pause;
     private final RepairRoom room;
+    /** Of a device that seeks: a room for one. */
+    private final RepairRoom arm;
+    private final SeekDetector device;
     private final AtomicInteger clientsReading = new AtomicInteger();
     private volatile long clientAt;
 
-    /** processorsRest: as {@link ProcessorShare#restNanos}; pause: holds its thread for about so many nanoseconds. */
-    RightOfWay(Ticker ticker, LongSupplier processorsRest, LongConsumer pause) {
+    /** disk: one on the device, for the log; processorsRest: as {@link ProcessorShare#restNanos}; pause: holds its thread for about so many nanoseconds. */
+    RightOfWay(String disk, Ticker ticker, LongSupplier processorsRest, LongConsumer pause) {
         this.ticker = ticker;
-        this.room = new RepairRoom(ticker);
+        this.room = new RepairRoom(ticker, ROOM_BYTES, ROOM_TURN);
+        this.arm = new RepairRoom(ticker, 1, ARM_TURN);
+        this.device = new SeekDetector(disk, ticker.nanos());
         this.processorsRest = processorsRest;
         this.pause = pause;
         this.clientAt = ticker.nanos() - CLIENTS_NANOS;
@@ -63,18 +74,48 @@ final class RightOfWay {
         return read;
     }
 
+    void clientWrites() {
+        if (seeks()) {
+            clientAt = ticker.nanos();
+        }
+    }
+
+    boolean seeks() { return device.seeks(); }
+
+    /** Runs all that one call of repair does at the disk, on this thread: index, head and directory take seeks as the bytes do. */
+    <T, E extends Exception> T withArm(Work<T, E> work) throws E {
+        if (!seeks() || noClients()) {
+            return work.get();
+        }
+        try (RepairRoom.Turn _ = arm.enter(1)) {
+            return work.get();
+        }
+    }
+
+    /** {@link #forRepair(int, int, Work)} of one request. */
+    <T, E extends Exception> T forRepair(int bytes, Work<T, E> read) throws E {
+        return forRepair(bytes, 1, read);
+    }
+
     /**
-     * Runs a read of at most {@link DiskStore#MAX_READ_BYTES} on this thread, when its turn has come. It should be the disk's part alone: the device is idle
+     * Runs requests for at most {@link DiskStore#MAX_READ_BYTES} on this thread, when their turn has come. It should be the disk's part alone: the device is idle
      * while those whose turn it is look something up.
      */
-    <T, E extends Exception> T forRepair(int bytes, Read<T, E> read) throws E {
+    <T, E extends Exception> T forRepair(int bytes, int requests, Work<T, E> read) throws E {
         if (noClients()) {
-            return read.get();
+            return timed(bytes, requests, read);
         }
         try (RepairRoom.Turn _ = room.enter(bytes)) {
             giveWay(bytes * PATIENCE_NANOS_PER_BYTE);
-            return read.get();
+            return timed(bytes, requests, read);
         }
+    }
+
+    private <T, E extends Exception> T timed(long bytes, int requests, Work<T, E> work) throws E {
+        long began = ticker.nanos();
+        T result = work.get();
+        device.ended(began, ticker.nanos(), bytes, requests);
+        return result;
     }
 
     /**
@@ -88,12 +129,17 @@ final class RightOfWay {
             file.write(piece, offset);
             return false;
         }
-        try (RepairRoom.Turn _ = room.enter(WRITE_WEIGHT * piece.remaining())) {
-            giveWay(piece.remaining() * PATIENCE_NANOS_PER_BYTE);
-            file.write(piece, offset);
-            file.sync();
-            return true;
-        }
+        long weight = WRITE_WEIGHT * piece.remaining();
+        return withArm(() -> {
+            try (RepairRoom.Turn _ = room.enter(weight)) {
+                giveWay(piece.remaining() * PATIENCE_NANOS_PER_BYTE);
+                return timed(weight, 1, () -> {
+                    file.write(piece, offset);
+                    file.sync();
+                    return true;
+                });
+            }
+        });
     }
 
     /** Before compaction moves so many bytes. It takes no room: its own pace is far below what a device can do. */
@@ -106,7 +152,7 @@ final class RightOfWay {
     /** A log has been given so many rebuilt bytes, which count until {@code synced} ends in any way. Does not wait. */
     void loggedForRepair(long bytes, CompletableFuture<?> synced) {
         if (!noClients()) {
-            RepairRoom.Turn turn = room.squeezeIn(WRITE_WEIGHT * bytes);
+            RepairRoom.Turn turn = (seeks() ? arm : room).squeezeIn(WRITE_WEIGHT * bytes);
             CompletableFuture<?> _ = synced.whenComplete((_, _) -> turn.close());
         }
     }

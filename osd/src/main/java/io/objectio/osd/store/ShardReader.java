@@ -278,7 +278,7 @@ final class ShardReader {
         }
     }
 
-    private <T> T inTurn(boolean background, int bytes, RightOfWay.Read<T, DiskIoException> read) throws DiskIoException {
+    private <T> T inTurn(boolean background, int bytes, RightOfWay.Work<T, DiskIoException> read) throws DiskIoException {
         return background ? way.forRepair(bytes, read) : read.get();
     }
 

@@ -42,7 +42,7 @@ final class ShardReads {
         Optional<ShardRead> refused = refused(shard, offset, length);
         return refused.isPresent()
                 ? CompletableFuture.completedFuture(refused.get())
-                : read(shard, parts.backgroundReads(), () -> reader.read(shard, offset, length, true));
+                : read(shard, parts.backgroundReads(), () -> parts.way().withArm(() -> reader.read(shard, offset, length, true)));
     }
 
     private Optional<ShardRead> refused(ShardId shard, long offset, int length) {
@@ -66,7 +66,8 @@ final class ShardReads {
             return CompletableFuture.completedFuture(ShardsRead.nothing(shards.size()));
         }
         served.addAndGet(shards.size());
-        return parts.backgroundReads().submit(() -> smallReader.read(shards), _ -> ShardsRead.nothing(shards.size()))
+        return parts.backgroundReads()
+                .submit(() -> parts.way().withArm(() -> smallReader.read(shards)), _ -> ShardsRead.nothing(shards.size()))
                 .orElseGet(() -> CompletableFuture.completedFuture(ShardsRead.nothing(shards.size())));
     }
 

@@ -49,6 +49,7 @@ final class ShardWrites {
     }
 
     CompletableFuture<WriteResult> put(ShardPut put) {
+        parts.way().clientWrites();
         return refused(put, CellCheck.of(put.head())).map(CompletableFuture::completedFuture).orElseGet(() -> commits.commit(entry(put)));
     }
 
@@ -96,6 +97,9 @@ final class ShardWrites {
     }
 
     WriteOpening openShardWrite(Object owner, ShardHead head, boolean background) {
+        if (!background) {
+            parts.way().clientWrites();
+        }
         Optional<WriteResult> refused = refusal(head.shard(), head.length());
         if (refused.isPresent()) {
             return new WriteOpening.Refused(refused.get());

@@ -93,7 +93,8 @@ final class SmallShardsReader {
     private ShardsRead read(int asked, List<Wanted> wanted, int bytes, ReadMemory.Taken taken) {
         boolean handedOver = false;
         try {
-            List<Run> runs = way.forRepair(bytes, () -> readRuns(wanted, taken.buffer()));
+            List<List<Wanted>> requests = neighbours(wanted);
+            List<Run> runs = way.forRepair(bytes, requests.size(), () -> readRuns(requests, taken.buffer()));
             List<Optional<ShardsRead.Part>> parts = parts(asked, runs);
             handedOver = true;
             return new ShardsRead(parts, taken.payload(0, runs.getLast().end()));
@@ -104,14 +105,22 @@ final class SmallShardsReader {
         }
     }
 
-    private List<Run> readRuns(List<Wanted> wanted, ByteBuffer buffer) {
-        List<Run> runs = new ArrayList<>();
+    private static List<List<Wanted>> neighbours(List<Wanted> wanted) {
+        List<List<Wanted>> requests = new ArrayList<>();
         int first = 0;
         for (int end = 1; end <= wanted.size(); end++) {
             if (end == wanted.size() || !wanted.get(end).follows(wanted.get(end - 1))) {
-                runs.add(readRun(wanted.subList(first, end), buffer, runs.isEmpty() ? 0 : runs.getLast().end()));
+                requests.add(wanted.subList(first, end));
                 first = end;
             }
+        }
+        return requests;
+    }
+
+    private List<Run> readRuns(List<List<Wanted>> requests, ByteBuffer buffer) {
+        List<Run> runs = new ArrayList<>();
+        for (List<Wanted> neighbours : requests) {
+            runs.add(readRun(neighbours, buffer, runs.isEmpty() ? 0 : runs.getLast().end()));
         }
         return runs;
     }

@@ -27,17 +27,17 @@ class ForegroundWatchTest {
     void twoSlowOnesOfSixtyAreNotWhatClientsSee() {
         requests(58, 1000);
         requests(2, 90_000);
-        assertThat(watch.now().p99Micros()).isEqualTo(1000);
+        assertThat(watch.now(false).p99Micros()).isEqualTo(1000);
         requests(1, 90_000);
-        assertThat(watch.now().p99Micros()).isEqualTo(90_000);
-        assertThat(watch.now().samples()).isEqualTo(61);
+        assertThat(watch.now(false).p99Micros()).isEqualTo(90_000);
+        assertThat(watch.now(false).samples()).isEqualTo(61);
     }
 
     @Test
     void theNinetyNinthOfAHundredWhereThereAreMany() {
         requests(250, 1000);
         requests(3, 20_000);
-        assertThat(watch.now().p99Micros()).isEqualTo(20_000);
+        assertThat(watch.now(false).p99Micros()).isEqualTo(20_000);
     }
 
     @Test
@@ -50,6 +50,6 @@ class ForegroundWatchTest {
         requests(60, 1000);
         hanging.complete(new OsdResponse.Refused(OsdResponse.Reason.DISK_FAILED, "an I/O hangs"));
 
-        assertThat(watch.now()).isEqualTo(new Foreground(0, 60, 1000, 1000));
+        assertThat(watch.now(false)).isEqualTo(new Foreground(0, 60, 1000, 1000, false));
     }
 }

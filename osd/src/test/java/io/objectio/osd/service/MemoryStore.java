@@ -367,4 +367,7 @@ public final class MemoryStore implements DiskStore {
     public void close() { closed = true; }
 
     private static <T> CompletableFuture<T> done(T value) { return CompletableFuture.completedFuture(value); }
+
+    @Override
+    public boolean seeks() { return false; }
 }

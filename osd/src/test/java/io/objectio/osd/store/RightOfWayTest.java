@@ -33,7 +33,7 @@ class RightOfWayTest {
     private final AtomicInteger pauses = new AtomicInteger();
     private volatile long processorsFreeAt;
     private volatile Runnable afterPause = () -> {};
-    private final RightOfWay way = new RightOfWay(now::get, () -> Math.max(0, processorsFreeAt - now.get()), nanos -> {
+    private final RightOfWay way = new RightOfWay("disk", now::get, () -> Math.max(0, processorsFreeAt - now.get()), nanos -> {
         pauses.incrementAndGet();
         now.addAndGet(nanos);
         afterPause.run();
@@ -55,10 +55,10 @@ class RightOfWayTest {
             CompletableFuture<Void> end = new CompletableFuture<>();
             held.add(end);
             int before = begun.get();
-            Thread thread = Thread.ofPlatform().daemon().start(() -> way.forRepair(bytes, () -> {
+            Thread thread = Thread.ofPlatform().daemon().start(() -> way.withArm(() -> way.forRepair(bytes, () -> {
                 begun.incrementAndGet();
                 return end.join();
-            }));
+            })));
             await().pollInterval(Duration.ofMillis(1))
                     .until(() -> begun.get() > before || thread.getState() == Thread.State.TIMED_WAITING);
         }
@@ -209,5 +209,57 @@ class RightOfWayTest {
         beginReads(8, MIB);
 
         assertThat(begun).hasValue(8);
+    }
+
+    private void deviceHasSought() {
+        for (int i = 0; i < 32; i++) {
+            long _ = way.forRepair(4096, () -> now.addAndGet(8 * MILLI));
+        }
+    }
+
+    @Test
+    void deviceThatSeeksTakesOneAtATimeAndIsNotHeldUpByOneThatHangs() {
+        deviceHasSought();
+        clientHasRead();
+        beginReads(3, 4096);
+        assertThat(begun).hasValue(1);
+
+        held.getFirst().complete(null);
+        await().until(() -> begun.get() == 2);
+
+        now.addAndGet(500 * MILLI);
+        await().until(() -> begun.get() == 3);
+    }
+
+    @Test
+    void withoutClientsADeviceThatSeeksMayOrderManyRequests() {
+        deviceHasSought();
+        beginReads(3, 4096);
+
+        assertThat(begun).hasValue(3);
+    }
+
+    @Test
+    void writersAreClientsOnlyOfADeviceThatSeeks() {
+        processorsFreeAt = Long.MAX_VALUE;
+        way.clientWrites();
+        assertThat(millisWaited(MIB)).isZero();
+
+        deviceHasSought();
+        way.clientWrites();
+        assertThat(millisWaited(MIB)).isPositive();
+    }
+
+    @Test
+    void syncOfRebuiltShardsHasTheArm() {
+        deviceHasSought();
+        clientHasRead();
+        CompletableFuture<Void> synced = new CompletableFuture<>();
+        way.loggedForRepair(4096, synced);
+        beginReads(1, 4096);
+        assertThat(begun).hasValue(0);
+
+        synced.complete(null);
+        await().until(() -> begun.get() == 1);
     }
 }

@@ -125,8 +125,9 @@ public sealed interface OsdResponse extends Message {
      * @param running   requests of gateways that are being answered now
      * @param samples   how many requests of gateways the two figures are made of; 0: none came of late
      * @param p50Micros and p99Micros: from the arrival of a request to its answer
+     * @param seeks     a disk there does, and so takes the requests of repair one at a time
      */
-    record Foreground(int running, int samples, int p50Micros, int p99Micros) {}
+    record Foreground(int running, int samples, int p50Micros, int p99Micros, boolean seeks) {}
 
     /** What became of one shard in VerifyShards. */
     sealed interface ShardCheck {

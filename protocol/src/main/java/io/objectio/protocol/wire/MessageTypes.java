@@ -35,7 +35,7 @@ final class MessageTypes {
     static final int OSD_REFUSED = 0x0208;
     static final int DISK_CONTROLLED = 0x0249;
     static final int DESCRIBED = 0x0239;
-    static final int REBUILT = 0x023a;
+    static final int REBUILT = 0x023c;
     static final int SCRUB_IS = 0x023d;
     static final int SHARDS_DATA = 0x023e;
     static final int BLOB_SUMMED = 0x023f;

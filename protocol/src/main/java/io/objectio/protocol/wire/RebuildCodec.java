@@ -133,14 +133,15 @@ final class RebuildCodec {
     }
 
     static void putForeground(FieldWriter out, Foreground foreground) {
-        out.i32(foreground.running()).i32(foreground.samples()).i32(foreground.p50Micros()).i32(foreground.p99Micros());
+        out.i32(foreground.running()).i32(foreground.samples()).i32(foreground.p50Micros()).i32(foreground.p99Micros())
+                .bool(foreground.seeks());
     }
 
     static Foreground getForeground(FieldReader in) {
         int running = in.i32();
         int samples = in.i32();
         int p50 = in.i32();
-        return new Foreground(running, samples, p50, in.i32());
+        return new Foreground(running, samples, p50, in.i32(), in.bool());
     }
 
     static void putScrub(FieldWriter out, OsdResponse.ScrubStatus status) {

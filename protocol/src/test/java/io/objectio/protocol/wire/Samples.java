@@ -164,7 +164,7 @@ final class Samples {
                         List.of(new RebuildResult.TargetResult.Placed(5, DISK), new RebuildResult.TargetResult.AlreadyThere(4, DISK),
                                 new RebuildResult.TargetResult.Failed(3, DISK, OsdResponse.Reason.TOO_FEW_SOURCES, "3 of 4")),
                         List.of(new RebuildResult.SourceFault(1, DISK, RebuildResult.Kind.ABSENT, "not there")), 1 << 20, 1 << 18)),
-                        new OsdResponse.Foreground(3, 1000, 120, 900)),
+                        new OsdResponse.Foreground(3, 1000, 120, 900, true)),
                 new OsdRequest.ControlDisk(OsdRequest.NO_DISK, "/srv/disk1", OsdRequest.DiskAction.INIT, LIFE, true, false),
                 new OsdRequest.ArmFault(DISK, OsdRequest.DiskFault.HANG, 300_000), new OsdResponse.DiskControlled(DISK, true, "made"),
                 new OsdRequest.ReadShards(DISK, List.of(SHARD, SHARD)),

@@ -14,7 +14,8 @@ import java.util.SequencedSet;
  * never none.
  *
  * <p>The measure is what OSDs say with each answer: the p99 of gateways' newest requests, of a few seconds. What was usual at each of them before
- * repair began is remembered as quiet; one that is above {@value #BEND_FACTOR} times that complains.
+ * repair began is remembered as quiet; one that is above {@value #BEND_FACTOR} times that complains. A rebuild may take days, and clients may get busier meanwhile: what they
+ * still see at the least pace is not of repair's making, and counts as quiet for ten minutes (decision 0033).
  *
  * <pre>
  * an answer                       the level
@@ -44,6 +45,13 @@ public final class Pace {
     private static final int MIN_SAMPLES = 50;
     /** Answers faster than this are nobody's complaint. */
     private static final int FLOOR_MICROS = 5_000;
+    /** On a disk that seeks a client waits for one request of repair, however few the calls are; for two with a write and its flush. */
+    private static final int SEEK_MICROS = 50_000;
+    /** Nobody gets used to this. */
+    private static final int OVERLOAD_MICROS = 1_000_000;
+    /** Below one call for so long, no OSD remembers more of repair than that. */
+    private static final long CRAWL_NANOS = Duration.ofSeconds(20).toNanos();
+    private static final long BUSY_NANOS = Duration.ofMinutes(10).toNanos();
     /** Where repair began without a look at quiet times: what most people take for slow. */
     private static final int UNKNOWN_MICROS = 50_000;
     /** How far the memory of quiet times moves with a new look. */
@@ -69,6 +77,9 @@ public final class Pace {
     private double level;
     private long fellAt = NEVER;
     private long answeredAt = NEVER;
+    private long crawlsSince = NEVER;
+    /** The last complaint at the least pace. */
+    private Optional<Word> busy = Optional.empty();
 
     public Pace(int maxCalls) {
         this.maxCalls = maxCalls;
@@ -84,8 +95,8 @@ public final class Pace {
 
     /** An answer came while repair runs. An OSD that had no clients in quiet times is held to the slowest of the others. */
     public synchronized void answered(String osd, Foreground seen, long now) {
-        double quiet = Optional.ofNullable(quietMicros.get(osd)).or(() -> quietMicros.values().stream().max(Double::compare)).orElse(0.0);
-        double bound = quiet == 0 ? UNKNOWN_MICROS : Math.max(FLOOR_MICROS, BEND_FACTOR * quiet);
+        double quiet = quietOf(osd, now);
+        double bound = (quiet == 0 ? UNKNOWN_MICROS : Math.max(FLOOR_MICROS, BEND_FACTOR * quiet)) + (seen.seeks() ? SEEK_MICROS : 0);
         double seconds = answeredAt == NEVER ? 0 : Math.min(MAX_STEP_SECONDS, (now - answeredAt) / 1e9);
         answeredAt = now;
         words.values().removeIf(word -> now - word.at() >= WORD_NANOS);
@@ -93,13 +104,24 @@ public final class Pace {
         if (seen.samples() >= MIN_SAMPLES) {
             words.put(osd, new Word(now, complains, seen.p99Micros(), quiet));
         }
-        if (complains) {
+        if (level >= 1 || crawlsSince == NEVER) {
+            crawlsSince = now;
+        }
+        if (complains && level == LEAST && now - crawlsSince >= CRAWL_NANOS && seen.p99Micros() < OVERLOAD_MICROS) {
+            busy = Optional.ofNullable(words.get(osd));
+        } else if (complains) {
             fall(seen.p99Micros(), bound, now);
         } else if (words.isEmpty()) {
             level = Math.min(maxCalls, level + CLIMB_ALONE);
         } else if (words.values().stream().filter(Word::complains).count() < MANY * words.size()) {
             level = Math.min(maxCalls, level + seconds * CLIMB_PER_SECOND);
         }
+    }
+
+    /** Zero if it is not known. */
+    private double quietOf(String osd, long now) {
+        double before = Optional.ofNullable(quietMicros.get(osd)).or(() -> quietMicros.values().stream().max(Double::compare)).orElse(0.0);
+        return Math.max(before, busy.filter(word -> now - word.at() < BUSY_NANOS).map(Word::micros).orElse(0));
     }
 
     private void fall(int micros, double bound, long now) {

@@ -17,7 +17,7 @@ class PaceTest {
 
     /** Of another request each time. */
     private Foreground p99(int millis) {
-        return new Foreground(3, 500, 1000, millis * 1000 + requests++ % 300);
+        return new Foreground(3, 500, 1000, millis * 1000 + requests++ % 300, false);
     }
 
     /** In the first minute. */
@@ -31,7 +31,7 @@ class PaceTest {
     @Test
     void runsAtItsLimitWhileNobodyElseIsThere() {
         for (int i = 0; i < 100; i++) {
-            pace.answered(OSD, new Foreground(0, 0, 0, 0), i * SECOND);
+            pace.answered(OSD, new Foreground(0, 0, 0, 0, false), i * SECOND);
         }
 
         assertThat(pace.calls()).isEqualTo(8);
@@ -88,7 +88,7 @@ class PaceTest {
     void fewRequestsAndFastOnesSayNothing() {
         pace.quiet(OSD, p99(1));
         for (int i = 0; i < 100; i++) {
-            pace.answered(OSD, new Foreground(1, 3, 1000, 900_000), i * SECOND);
+            pace.answered(OSD, new Foreground(1, 3, 1000, 900_000, false), i * SECOND);
             pace.answered(OSD, p99(4), i * SECOND);
         }
 
@@ -170,7 +170,7 @@ class PaceTest {
     void anOsdWithoutClientsDoesNotSpeakForThoseWithSome() {
         pace.quiet(OSD, p99(10));
         for (int i = 0; i < 1000; i++) {
-            pace.answered("osd" + i % 2, i % 2 == 0 ? p99(12) : new Foreground(0, 0, 0, 0), i * SECOND / 1000);
+            pace.answered("osd" + i % 2, i % 2 == 0 ? p99(12) : new Foreground(0, 0, 0, 0, false), i * SECOND / 1000);
         }
 
         assertThat(pace.calls()).isEqualTo(3);
@@ -191,5 +191,50 @@ class PaceTest {
         }
 
         assertThat(pace.calls()).isEqualTo(3);
+    }
+
+    private void answers(int fromSecond, int toSecond, int millis, boolean seeks) {
+        for (int i = fromSecond; i < toSecond; i++) {
+            pace.answered(OSD, new Foreground(3, 500, 1000, p99(millis).p99Micros(), seeks), i * SECOND);
+        }
+    }
+
+    @Test
+    @DisplayName("R23: that a client waits for one request of repair at a disk that seeks does not slow repair; more does")
+    void allowsForSeeks() {
+        climbToTheLimit();
+
+        answers(60, 75, 40, true);
+        assertThat(pace.calls()).isEqualTo(8);
+
+        answers(75, 90, 80, true);
+        assertThat(pace.calls()).isOne();
+    }
+
+    @Test
+    @DisplayName("R23: a rebuild that began at night does not crawl through the day, and still gives way")
+    void getsUsedToBusierClients() {
+        climbToTheLimit();
+
+        answers(60, 85, 40, false);
+        assertThat(pace.rest(Duration.ofSeconds(1), false)).hasSeconds(3);
+
+        answers(85, 120, 40, false);
+        assertThat(pace.calls()).isEqualTo(8);
+
+        answers(120, 135, 70, false);
+        assertThat(pace.calls()).isOne();
+    }
+
+    @Test
+    @DisplayName("R23: what clients bore in a busy hour is not asked of them for ever")
+    void forgetsBusyTimes() {
+        climbToTheLimit();
+
+        answers(60, 680, 40, false);
+        assertThat(pace.calls()).isEqualTo(8);
+
+        answers(680, 700, 40, false);
+        assertThat(pace.calls()).isOne();
     }
 }

@@ -329,7 +329,7 @@ final class FakeCluster implements Rpc {
                 yield refusing.contains((int) disk.low())
                         ? new OsdResponse.Refused(Reason.DISK_FULL, "no room")
                         : new OsdResponse.Rebuilt(wanted.stream().map(blob -> rebuild(address, blob)).toList(),
-                                new OsdResponse.Foreground(0, 0, 0, 0));
+                                new OsdResponse.Foreground(0, 0, 0, 0, false));
             }
             case OsdRequest.VerifyShards(var disk, var shards) ->
                 new OsdResponse.Verified(shards.stream().map(shard -> check(disk, shard)).toList());

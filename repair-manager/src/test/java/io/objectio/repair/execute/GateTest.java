@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(10)
 class GateTest {
     private static final Duration CALL = Duration.ofSeconds(1);
-    private static final Foreground NOBODY = new Foreground(0, 0, 0, 0);
+    private static final Foreground NOBODY = new Foreground(0, 0, 0, 0, false);
 
     private final AtomicLong now = new AtomicLong();
 
@@ -96,9 +96,9 @@ class GateTest {
     void learnsQuietTimesFromEachOsd() throws Exception {
         Gate gate = gate(0, 0);
         call(gate, 7, false, NOBODY);
-        call(gate, 8, false, new Foreground(1, 1_000, 1_000, 10_000));
+        call(gate, 8, false, new Foreground(1, 1_000, 1_000, 10_000, false));
 
-        call(gate, 8, false, new Foreground(1, 1_000, 1_000, 20_000));
+        call(gate, 8, false, new Foreground(1, 1_000, 1_000, 20_000, false));
 
         assertThat(gate.reason()).startsWith("gives way to clients: their p99 is 20.0 ms, quiet it was 10.0 ms");
     }
@@ -204,10 +204,10 @@ class GateTest {
     @DisplayName("S30: pauses for clients are told")
     void addsUpItsPauses() throws Exception {
         Gate gate = gate(0, 0);
-        call(gate, 7, false, new Foreground(1, 1_000, 1_000, 10_000));
+        call(gate, 7, false, new Foreground(1, 1_000, 1_000, 10_000, false));
         assertThat(gate.brakes().restedNanos()).isZero();
 
-        call(gate, 7, false, new Foreground(1, 1_000, 1_000, 500_000));
+        call(gate, 7, false, new Foreground(1, 1_000, 1_000, 500_000, false));
 
         // Half of the first 1.36 calls at a time.
         assertThat(gate.brakes().restedNanos()).isEqualTo((long) (CALL.toNanos() * (1 / 0.68 - 1)));
