@@ -93,7 +93,7 @@ public interface DiskStore extends AutoCloseable {
      */
     CompletableFuture<Optional<Long>> checkHeaders(long at);
 
-    /** Deletes; one result per shard in the order given. What is absent is Deleted: deleting any number of times is fine. */
+    /** Deletes; one result per shard in the order given. What is absent is Deleted: deleting any number of times is fine. Large shards may take seeks for each. */
     CompletableFuture<List<DeleteResult>> delete(List<ShardId> shards);
 
     /**

@@ -35,6 +35,7 @@ final class LogDiskStore implements DiskStore {
     private final ShardReads reads;
     private final CachedShards cached;
     private final ShardWrites writes;
+    private final ShardDeletes deletes;
     private final CompactionRunner compaction;
     private final StoreUpkeep upkeep;
     private final HeaderCheck headers;
@@ -55,7 +56,8 @@ final class LogDiskStore implements DiskStore {
         ShardReader reader = new ShardReader(parts, config.maxCachedHeads(), this::present, cached);
         this.reads = new ShardReads(parts, gate, reader, new Inventory(parts, gate, this::present));
         this.writes = new ShardWrites(parts, gate, new ShardCommits(parts, gate, reads, new Quarantine(parts, cached)), config,
-                large.firstNumber(), compaction::deleted);
+                large.firstNumber());
+        this.deletes = new ShardDeletes(parts, gate, compaction::deleted);
         this.upkeep = new StoreUpkeep(parts, gate, config, identity, writes, compaction);
         this.headers = new HeaderCheck(parts, gate, this::present);
     }
@@ -83,7 +85,7 @@ final class LogDiskStore implements DiskStore {
 
     @Override
     public CompletableFuture<List<DeleteResult>> delete(List<ShardId> shards) {
-        return writes.delete(shards).whenComplete((_, _) -> shards.forEach(cached::forget));
+        return deletes.delete(shards).whenComplete((_, _) -> shards.forEach(cached::forget));
     }
 
     @Override
@@ -121,7 +123,7 @@ final class LogDiskStore implements DiskStore {
     public void tick() {
         upkeep.tick();
         cached.tick();
-        large.tick(parts.compaction(), parts.health(), () -> !gate.closed() && gate.state().takesDeletes());
+        large.tick(parts.compaction(), parts.health(), gate::mayDelete);
     }
 
     boolean present() { return upkeep.present(); }

@@ -1,11 +1,8 @@
 package io.objectio.osd.store;
 
 import io.objectio.common.id.ShardId;
-import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskState;
-import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.segment.LogEntry;
-import io.objectio.osd.segment.LogOutcome;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -14,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Puts and deletes of a disk's shards; what {@link DiskStore} says of them. Any thread. */
+/** Puts of a disk's shards; what {@link DiskStore} says of them. Any thread. */
 final class ShardWrites {
     private final StoreParts parts;
     private final StoreGate gate;
@@ -22,14 +19,11 @@ final class ShardWrites {
     private final OpenWrites openWrites;
     private final LargeShardWrite.Surroundings largeSurroundings;
     private final AtomicLong fileNumbers;
-    private final Runnable deleted;
 
-    /** deleted: run after each deletion that the log has. */
-    ShardWrites(StoreParts parts, StoreGate gate, ShardCommits commits, DiskStoreConfig config, long firstFileNumber, Runnable deleted) {
+    ShardWrites(StoreParts parts, StoreGate gate, ShardCommits commits, DiskStoreConfig config, long firstFileNumber) {
         this.parts = parts;
         this.gate = gate;
         this.commits = commits;
-        this.deleted = deleted;
         this.openWrites = new OpenWrites(config.maxOpenWrites());
         this.fileNumbers = new AtomicLong(firstFileNumber);
         this.largeSurroundings = new LargeShardWrite.Surroundings(parts.io(), parts.layout(),
@@ -136,49 +130,6 @@ final class ShardWrites {
     }
 
     void abandonAll(Object owner) { openWrites.of(owner).forEach(ShardWrite::abandon); }
-
-    CompletableFuture<List<DeleteResult>> delete(List<ShardId> shards) {
-        List<CompletableFuture<DeleteResult>> results = new ArrayList<>();
-        for (ShardId shard : shards) {
-            results.add(delete(shard));
-        }
-        return CompletableFuture.allOf(results.toArray(new CompletableFuture<?>[0]))
-                .thenApply(_ -> results.stream().map(CompletableFuture::join).toList());
-    }
-
-    private CompletableFuture<DeleteResult> delete(ShardId shard) {
-        Optional<DeleteResult> refused = gate.unlessDeleting((state, why) -> new DeleteResult.Unavailable(shard, state, why));
-        if (refused.isPresent()) {
-            return CompletableFuture.completedFuture(refused.get());
-        }
-        Optional<CompletableFuture<LogOutcome>> outcome = parts.log().submit(new LogEntry.Delete(shard));
-        if (outcome.isEmpty()) {
-            return CompletableFuture.completedFuture(new DeleteResult.Busy(shard));
-        }
-        return outcome.get().thenApply(done -> switch (done) {
-            case LogOutcome.Done(Optional<IndexEntry> replaced) -> {
-                deleted.run();
-                replaced.filter(entry -> entry.kind() == IndexEntry.Kind.LARGE).ifPresent(entry -> unlinkLarge(shard, entry));
-                yield new DeleteResult.Deleted(shard, replaced.isPresent());
-            }
-            case LogOutcome.Nothing _ -> new DeleteResult.Deleted(shard, false);
-            case LogOutcome.Different _ -> throw new IllegalStateException("a deletion compares no bytes");
-            case LogOutcome.NoSpace(String why) -> new DeleteResult.Unavailable(shard, gate.state(), why);
-            case LogOutcome.Refused(String why) -> new DeleteResult.Unavailable(shard, gate.state(), why);
-            case LogOutcome.Unknown(String why) -> new DeleteResult.Unavailable(shard, gate.state(), why);
-        });
-    }
-
-    /** After the tombstone is durable; a crash before this leaves an orphan for the next start. */
-    private void unlinkLarge(ShardId shard, IndexEntry entry) {
-        parts.files().execute(() -> {
-            try {
-                LargeFiles.unlink(parts.io(), parts.layout().largeFile(shard, entry.fileNumber()));
-            } catch (DiskIoException e) {
-                parts.health().writeFailed(e);
-            }
-        });
-    }
 
     /** Answers those whose file hangs: what was written is not known. */
     void answerHung(String why) {

@@ -35,6 +35,8 @@ final class StoreGate {
         return unless(DiskState::takesDeletes, refusal);
     }
 
+    boolean mayDelete() { return !closed() && state().takesDeletes(); }
+
     /** Empty: new shards are taken. */
     <T> Optional<T> unlessTaking(BiFunction<DiskState, String, T> refusal) {
         return unless(DiskState::takesShards, refusal);

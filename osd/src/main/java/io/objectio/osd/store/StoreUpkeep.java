@@ -80,6 +80,7 @@ final class StoreUpkeep {
         parts.log().giveUp(why);
         parts.reads().giveUp(why);
         parts.backgroundReads().giveUp(why);
+        parts.backgroundFiles().giveUp(why);
         writes.answerHung(why);
     }
 
