@@ -8,6 +8,7 @@ import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.cluster.SideBySide;
 import io.objectio.it.cluster.StandaloneProcess;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,8 +62,12 @@ class EveryPairOfDisksIT {
             assertThat(pairs).isEqualTo(15);
             takeAway(2);
             // More than memory has room for at one time: they wait for each other's clients, and never for each other.
-            SideBySide.each(Clients.CONNECTIONS, Collections.nCopies(Clients.CONNECTIONS, "object5"), key -> assertThat(
-                    client.getObjectAsBytes(request -> request.bucket("pairs").key(key)).asByteArrayUnsafe()).hasSize(5_000_000));
+            SideBySide.each(Clients.CONNECTIONS, Collections.nCopies(Clients.CONNECTIONS, "object5"), key -> {
+                // Kept whole, they would fill the heap of the tests.
+                long length = client.getObject(request -> request.bucket("pairs").key(key),
+                        (_, body) -> body.transferTo(OutputStream.nullOutputStream()));
+                assertThat(length).isEqualTo(5_000_000);
+            });
         }
     }
 
