@@ -240,7 +240,7 @@ final class LargeShardWrite implements ShardWrite {
 
     private CompletableFuture<WriteResult> unlink(WriteResult result) {
         try {
-            // On a failed disk nothing is changed any more; a start removes the file.
+            // On a failed disk nothing is changed any more; LargeFiles removes it after the next opening.
             if (store.health().state().takesDeletes()) {
                 LargeFiles.unlink(store.io(), path);
             }

@@ -11,6 +11,7 @@ import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.disk.FaultyDisk;
 import io.objectio.osd.rebuild.RebuildFixture.Blob;
 import io.objectio.osd.store.DeleteResult;
+import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.ShardRead;
 import io.objectio.osd.store.ShardVerification;
 import io.objectio.protocol.osd.OsdResponse;
@@ -18,6 +19,7 @@ import io.objectio.protocol.osd.OsdResponse.Reason;
 import io.objectio.protocol.osd.RebuildBlob;
 import io.objectio.protocol.osd.RebuildResult;
 import io.objectio.protocol.osd.RebuildResult.TargetResult;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -287,5 +289,17 @@ class RebuildsTest {
                     .isNotInstanceOf(TargetResult.Failed.class);
             cluster.assertHolds(2, blob, 2);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @DisplayName("R23: the answer tells the repair manager whether a disk there seeks")
+    void saysWhetherADiskSeeks(boolean seeks) throws Exception {
+        DiskStore store = cluster.nodes.get(6).store;
+        cluster.nodes.get(6).store = (DiskStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{DiskStore.class},
+                (_, method, arguments) -> method.getName().equals("seeks") ? seeks : method.invoke(store, arguments));
+
+        assertThat(cluster.ask(6, cluster.wanted(cluster.stored(1, 4096), without(1), cluster.at(1, 6))))
+                .isInstanceOfSatisfying(OsdResponse.Rebuilt.class, answer -> assertThat(answer.foreground().seeks()).isEqualTo(seeks));
     }
 }

@@ -48,7 +48,7 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
             CompletableFuture<ShardsRead> many = beside.readSmall(List.of(Shards.id(1)));
             CompletableFuture<WriteResult> rebuilt = rebuild(beside, 3, PIECE);
             try {
-                await().until(() -> waitingForRoom() == 4);
+                await().until(() -> waitingForRoom(other) == 4);
                 release(beside.read(Shards.id(1), 0, 3000));
                 assertThat(get(putLarge(beside, 4))).isInstanceOf(WriteResult.Stored.class);
                 assertThat(List.of(small, large, many, rebuilt)).noneMatch(CompletableFuture::isDone);
@@ -79,7 +79,7 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
 
             CompletableFuture<ShardRead> read = beside.readInBackground(Shards.id(1), 0, 3000);
             try {
-                await().until(() -> waitingForRoom() == 1);
+                await().until(() -> waitingForRoom(other) == 1);
             } finally {
                 disk.resume();
             }
@@ -100,16 +100,5 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
         assertThat(List.of(get(put(store, 1)), get(putLarge(large, 2, PIECE)))).hasOnlyElementsOfType(WriteResult.Stored.class);
         release(store.read(Shards.id(2), 0, PIECE));
         return store;
-    }
-
-    private static void release(CompletableFuture<ShardRead> read) throws Exception {
-        assertThat(get(read)).isInstanceOfSatisfying(ShardRead.Found.class, found -> found.bytes().release());
-    }
-
-    private long waitingForRoom() {
-        return Thread.getAllStackTraces().entrySet().stream()
-                .filter(thread -> thread.getKey().getName().contains("-" + other.getFileName() + "-"))
-                .filter(thread -> Stream.of(thread.getValue()).anyMatch(frame -> frame.getClassName().equals(RepairRoom.class.getName())))
-                .count();
     }
 }

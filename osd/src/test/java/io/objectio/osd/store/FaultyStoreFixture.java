@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
 /** A formatted faulty disk, a clock that the test moves, and stores that are opened on them. */
@@ -83,4 +84,15 @@ abstract class FaultyStoreFixture {
     }
 
     static ShardVerification verify(DiskStore store, long number) throws Exception { return get(store.verify(Shards.id(number))); }
+
+    static void release(CompletableFuture<ShardRead> read) throws Exception {
+        assertThat(get(read)).isInstanceOfSatisfying(ShardRead.Found.class, found -> found.bytes().release());
+    }
+
+    static long waitingForRoom(Path folder) {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getName().contains("-" + folder.getFileName() + "-"))
+                .filter(thread -> Stream.of(thread.getValue()).anyMatch(frame -> frame.getClassName().equals(RepairRoom.class.getName())))
+                .count();
+    }
 }
