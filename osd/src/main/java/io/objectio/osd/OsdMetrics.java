@@ -43,8 +43,8 @@ public final class OsdMetrics implements ScrubWatch {
     }
 
     @Override
-    public void checked(long bytes, boolean bad) {
-        scrubbedShards.increment();
+    public void checked(int shards, long bytes, boolean bad) {
+        scrubbedShards.add(shards);
         scrubbedBytes.add(bytes);
         damaged.add(bad ? 1 : 0);
     }

@@ -36,10 +36,15 @@ public final class Scrubs implements ScrubControl, AutoCloseable {
         this.around = new DiskScrub.Surroundings(settings, findings, blobs, watch, clock, ticker, scheduler);
     }
 
-    /** Once a second: takes in disks that were opened, starts what is due. */
+    /** Once a second: takes in disks that were opened, lets go of those that were closed, starts what is due. */
     public void tick() {
         if (!closed) {
             disks.open().forEach(store -> of(store).tick());
+            scrubs.forEach((disk, scrub) -> {
+                if (!disks.open().contains(scrub.store()) && scrubs.remove(disk, scrub)) {
+                    CompletableFuture<Void> _ = scrub.close();
+                }
+            });
         }
     }
 

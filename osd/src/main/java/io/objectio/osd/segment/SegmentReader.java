@@ -26,9 +26,24 @@ public final class SegmentReader {
     }
 
     /** Blocks of a segment that were read. */
-    public interface Blocks {
+    public static final class Blocks {
+        final PlaceSeed seed;
+        final long from;
+        final ByteBuffer bytes;
+
+        private Blocks(PlaceSeed seed, long from, ByteBuffer bytes) {
+            this.seed = seed;
+            this.from = from;
+            this.bytes = bytes;
+        }
+
         /** Checks the head of a record among them; not its data. */
-        Result head(ShardId shard, IndexEntry entry);
+        public Result head(ShardId shard, IndexEntry entry) {
+            int at = (int) (entry.offset() - from);
+            return at + lengthInLog(entry) > bytes.limit()
+                    ? new Result.Bad("segment " + seed.segment() + " ends at " + (from + bytes.limit()))
+                    : check(seed, shard, entry, bytes.slice(at, bytes.limit() - at));
+        }
     }
 
     private final SegmentSet segments;
@@ -91,13 +106,7 @@ public final class SegmentReader {
         }
         try {
             int count = held.get().once().read(target, from);
-            PlaceSeed seed = held.get().seed();
-            return Optional.of((shard, entry) -> {
-                int at = (int) (entry.offset() - from);
-                return at + lengthInLog(entry) > count
-                        ? new Result.Bad("segment " + segment + " ends at " + (from + count))
-                        : check(seed, shard, entry, target.slice(at, count - at));
-            });
+            return Optional.of(new Blocks(held.get().seed(), from, target.slice(0, count)));
         } finally {
             held.get().letGo();
         }

@@ -164,7 +164,7 @@ final class SegmentScanner {
         return Optional.of(new Found(record, groupOffset + at, record.type() != RecordType.SHARD || dataGood(group, at, record)));
     }
 
-    private static boolean dataGood(ByteBuffer group, int at, RecordHeader record) {
+    static boolean dataGood(ByteBuffer group, int at, RecordHeader record) {
         ShardId shard = record.shard();
         int dataAt = at + record.headLength();
         for (int i = 0; i < record.granuleCount(); i++) {

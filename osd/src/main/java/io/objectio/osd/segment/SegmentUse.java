@@ -20,7 +20,11 @@ import java.util.TreeMap;
  * <p>Threads: any.
  */
 public final class SegmentUse {
+    /** end: no entry of the index names a byte from there on. That is no hint, once all is counted. */
+    public record Extent(long segment, long end, long liveBytes) {}
+
     private final long firstOfThisStart;
+    private final NavigableMap<Long, Long> ends = new TreeMap<>();
     private final Map<Long, Long> live = new HashMap<>();
     /** Segment to (segment of the first writing to bytes). */
     private final Map<Long, TreeMap<Long, Long>> tombstones = new HashMap<>();
@@ -42,7 +46,7 @@ public final class SegmentUse {
             add(before.get().segment(), -recordBytes(before.get()));
         }
         if (after.isPresent() && follows(shard, after.get())) {
-            add(after.get().segment(), recordBytes(after.get()));
+            add(after.get());
         }
     }
 
@@ -55,25 +59,29 @@ public final class SegmentUse {
         tombstones.computeIfAbsent(segment, _ -> new TreeMap<>()).merge(firstWrittenIn, (long) RecordHeader.BYTES, Long::sum);
     }
 
-    /** The next page of the index, in order; an empty one is the end. */
-    public synchronized void count(List<Map.Entry<ShardId, IndexEntry>> page) {
+    /** The page of the index behind that shard; nothing if another thread has counted it meanwhile. */
+    synchronized void count(Optional<ShardId> after, List<Map.Entry<ShardId, IndexEntry>> page, boolean last) {
+        if (counted || !after.equals(countedTo)) {
+            return;
+        }
         for (Map.Entry<ShardId, IndexEntry> row : page) {
             if (row.getValue().segment() < firstOfThisStart) {
-                add(row.getValue().segment(), recordBytes(row.getValue()));
+                add(row.getValue());
             }
             countedTo = Optional.of(row.getKey());
         }
-        counted |= page.isEmpty();
+        counted = last;
     }
 
     /** Where counting goes on: behind this shard. */
-    public synchronized Optional<ShardId> countedTo() { return countedTo; }
+    synchronized Optional<ShardId> countedTo() { return countedTo; }
 
     /** Is everything known? */
     public synchronized boolean counted() { return counted; }
 
     synchronized void gone(long segment) {
         live.remove(segment);
+        ends.remove(segment);
         tombstones.remove(segment);
     }
 
@@ -92,6 +100,17 @@ public final class SegmentUse {
                 ? Optional.ofNullable(segments.higherKey(segment)).orElse(Long.MAX_VALUE)
                 : segments.firstKey();
         return here.tailMap(oldestOther, true).values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Of the first segment from this one on that has had a shard since the start. */
+    public synchronized Optional<Extent> extentFrom(long segment) {
+        return Optional.ofNullable(ends.ceilingEntry(segment))
+                .map(end -> new Extent(end.getKey(), end.getValue(), liveBytes(end.getKey())));
+    }
+
+    private void add(IndexEntry entry) {
+        add(entry.segment(), recordBytes(entry));
+        ends.merge(entry.segment(), entry.offset() + recordBytes(entry), Math::max);
     }
 
     private void add(long segment, long bytes) { live.merge(segment, bytes, Long::sum); }

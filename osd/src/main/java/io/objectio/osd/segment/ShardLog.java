@@ -1,9 +1,11 @@
 package io.objectio.osd.segment;
 
+import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.BlockMender;
 import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIoException;
+import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.index.ReplayPosition;
 import java.util.List;
@@ -19,6 +21,8 @@ import java.util.function.BooleanSupplier;
  * {@link #start} but segments made in advance.
  */
 public final class ShardLog implements AutoCloseable {
+    private static final int PAGE = 10_000;
+
     private final SegmentSet segments;
     private final ShardTable table;
     private final SegmentMaker maker;
@@ -97,6 +101,14 @@ public final class ShardLog implements AutoCloseable {
 
     /** How much of each segment is needed. */
     public SegmentUse use() { return use; }
+
+    /** Counts one more page of the index into {@link #use}, and gives its rows. Any thread that may wait for the disk. */
+    public int countPage() throws IndexException {
+        Optional<ShardId> after = use.countedTo();
+        List<Map.Entry<ShardId, IndexEntry>> page = table.list(after, PAGE);
+        use.count(after, page, page.size() < PAGE);
+        return page.size();
+    }
 
     /** The segment that is written now, and how much of it is written. */
     public long currentSegment() { return writer.currentSegment(); }

@@ -6,7 +6,6 @@ import io.objectio.osd.disk.DiskEvent;
 import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskState;
-import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.segment.CopyPace;
 import io.objectio.osd.segment.SegmentCompactor;
@@ -35,7 +34,6 @@ final class CompactionRunner {
     private static final int IDLE_TICKS = 5;
     /** A segment in use of the least size with less in it is not ended: the next one would cost more than it gives. */
     private static final long MIN_ROLL_BYTES = 4 << 20;
-    private static final int PAGE = 10_000;
     private static final int RETRY_TICKS = 60;
     /** How much faster it goes on a full disk. */
     private static final int FULL_TIMES = 4;
@@ -98,7 +96,8 @@ final class CompactionRunner {
     private boolean look(boolean idle) {
         try {
             if (!shardLog.use().counted()) {
-                countPage();
+                // A disk of a million shards is known after two minutes, and nobody notices.
+                int _ = shardLog.countPage();
                 return true;
             }
             forgetMended();
@@ -134,16 +133,6 @@ final class CompactionRunner {
                 damaged.remove(segment);
                 passedOver.remove(segment);
             }
-        }
-    }
-
-    /** One page of the index a tick: a disk of a million shards is known after two minutes, and nobody notices. */
-    private void countPage() throws IndexException {
-        Optional<ShardId> after = shardLog.use().countedTo();
-        List<Map.Entry<ShardId, IndexEntry>> page = shardLog.table().list(after, PAGE);
-        shardLog.use().count(page);
-        if (!page.isEmpty() && page.size() < PAGE) {
-            shardLog.use().count(List.of());
         }
     }
 

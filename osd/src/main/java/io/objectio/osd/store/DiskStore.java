@@ -3,6 +3,8 @@ package io.objectio.osd.store;
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskState;
+import io.objectio.osd.segment.LogCursor;
+import io.objectio.osd.segment.LogStretch;
 import io.objectio.protocol.meta.DiskPace;
 import java.util.List;
 import java.util.Optional;
@@ -86,6 +88,12 @@ public interface DiskStore extends AutoCloseable {
 
     /** Reads the whole shard again and compares every CRC; scrub and repair call it. Changes nothing. */
     CompletableFuture<ShardVerification> verify(ShardId shard);
+
+    /**
+     * Checks the small shards in about so many bytes of the log (1 to {@link #MAX_READ_BYTES}) as {@link #verify} would, with one read in the background. A segment that a walk
+     * from {@link LogCursor#START} has left without a doubt holds no damaged one, but for those that {@link #list} has as lost. Changes nothing.
+     */
+    CompletableFuture<LogStretch> checkLog(LogCursor from, int bytes);
 
     /**
      * One step through the superblocks and the headers of segments, which begins at 0: a copy that is damaged is written anew, and counts as an error of the disk.

@@ -32,7 +32,7 @@ final class Inventory {
                 throw new NotListedException("the store is closed");
             }
             IndexEntry entry = row.getValue();
-            entries.add(new ShardEntry(row.getKey(), entry.dataLength(), entry.shardCrc(),
+            entries.add(new ShardEntry(row.getKey(), entry.dataLength(), entry.shardCrc(), entry.segment(), entry.offset(),
                     !entry.live() || isSegmentGone(row.getKey(), entry)
                             || (lookAtFiles && entry.kind() == IndexEntry.Kind.LARGE && isFileGone(row.getKey(), entry))));
         }

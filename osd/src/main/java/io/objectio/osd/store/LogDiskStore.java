@@ -9,6 +9,8 @@ import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.index.IndexTotals;
 import io.objectio.osd.segment.CopyPace;
+import io.objectio.osd.segment.LogCursor;
+import io.objectio.osd.segment.LogStretch;
 import io.objectio.protocol.meta.DiskPace;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +41,7 @@ final class LogDiskStore implements DiskStore {
     private final CompactionRunner compaction;
     private final StoreUpkeep upkeep;
     private final HeaderCheck headers;
+    private final LogCheck logCheck;
     private final LargeFiles large;
     /** The start left a doubt that no comparison has ended. */
     private volatile boolean inDoubt;
@@ -59,6 +62,7 @@ final class LogDiskStore implements DiskStore {
                 large.firstNumber());
         this.deletes = new ShardDeletes(parts, gate, compaction::deleted);
         this.upkeep = new StoreUpkeep(parts, gate, config, identity, writes, compaction);
+        this.logCheck = new LogCheck(parts, gate);
         this.headers = new HeaderCheck(parts, gate, this::present);
     }
 
@@ -107,6 +111,9 @@ final class LogDiskStore implements DiskStore {
 
     @Override
     public CompletableFuture<ShardVerification> verify(ShardId shard) { return reads.verify(shard); }
+
+    @Override
+    public CompletableFuture<LogStretch> checkLog(LogCursor from, int bytes) { return logCheck.step(from, bytes); }
 
     @Override
     public CompletableFuture<Optional<Long>> checkHeaders(long at) { return headers.step(at); }

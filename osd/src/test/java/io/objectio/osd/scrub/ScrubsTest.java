@@ -2,39 +2,22 @@ package io.objectio.osd.scrub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 
+import io.objectio.common.buffer.Bytes;
 import io.objectio.common.checksum.Crc;
-import io.objectio.common.id.BlobId;
-import io.objectio.common.id.ClusterId;
-import io.objectio.common.id.DiskId;
-import io.objectio.common.id.Incarnation;
-import io.objectio.common.id.OsdId;
 import io.objectio.common.id.ShardId;
-import io.objectio.common.time.Clock;
-import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Schedule;
-import io.objectio.common.time.Ticker;
-import io.objectio.osd.disk.DiskFormatter;
 import io.objectio.osd.disk.DiskLayout;
-import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskState;
-import io.objectio.osd.disk.FailureLimits;
 import io.objectio.osd.disk.FaultyDisk;
-import io.objectio.osd.index.MemoryIndexes;
-import io.objectio.osd.segment.LogConfig;
-import io.objectio.osd.service.Disks;
+import io.objectio.osd.segment.LogCursor;
 import io.objectio.osd.service.MemoryStore;
 import io.objectio.osd.store.DiskStore;
-import io.objectio.osd.store.DiskStoreConfig;
-import io.objectio.osd.store.DiskStoreOpener;
-import io.objectio.osd.store.ReadMemory;
-import io.objectio.osd.store.ShardWrite;
 import io.objectio.osd.store.Shards;
-import io.objectio.osd.store.SpaceLedger;
-import io.objectio.osd.store.WriteOpening;
-import io.objectio.osd.store.WriteResult;
 import io.objectio.protocol.osd.OsdRequest.ScrubOrder;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
+import io.objectio.protocol.wire.FieldWriter;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,83 +26,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(60)
-class ScrubsTest {
-    private static final Path ROOT = Path.of("/disk");
-    private static final ClusterId CLUSTER = new ClusterId(1, 2);
-    private static final DiskStoreConfig CONFIG = new DiskStoreConfig(
-            new LogConfig(256 << 10, 1 << 20, 1 << 20, 256, 1024, 8 << 20, LogConfig.DEFAULT.idleMark(), 16), 4, 256, 2, 256, 1024, 5,
-            8L << 30, FailureLimits.DEFAULT, 100_000, 256L << 20, Duration.ofMinutes(5), 65_536, 48L << 20, 256);
-
-    private final LeapingTime time = new LeapingTime();
-    private final List<BlobId> blobs = new CopyOnWriteArrayList<>();
-    private final BlobId wrong = Shards.id(6).blob();
-    private int wholeBlobs;
-    private final AtomicInteger failures = new AtomicInteger();
-    private final List<ShardId> found = new CopyOnWriteArrayList<>();
-
-    private record Only(DiskStore store) implements Disks {
-        @Override
-        public Optional<DiskStore> find(DiskId disk) { return Optional.of(store); }
-
-        @Override
-        public List<DiskStore> open() { return List.of(store); }
-
-        @Override
-        public boolean isAway(DiskId disk) { return false; }
-    }
-
-    private Scrubs scrubs(DiskStore store, long bytesPerSecond, Schedule... schedules) {
-        return new Scrubs(new Only(store), new ScrubSettings(bytesPerSecond, wholeBlobs, List.of(schedules)),
-                (_, shards) -> found.addAll(shards), (_, blob) -> {
-                    if (failures.getAndDecrement() > 0) {
-                        throw new IllegalStateException("a fault of the program");
-                    }
-                    blobs.add(blob);
-                    return blob.equals(wrong) ? new BlobCheck.Outcome.Wrong("parity") : new BlobCheck.Outcome.Good();
-                }, new ScrubWatch() {
-                    @Override
-                    public void checked(long bytes, boolean bad) {}
-
-                    @Override
-                    public void blobChecked(boolean bad) {}
-                }, time, time, time);
-    }
-
-    private static ScrubStatus order(Scrubs scrubs, DiskStore store, ScrubOrder order) throws Exception {
-        return scrubs.control(store, order).get(10, TimeUnit.SECONDS);
-    }
-
-    private ScrubStatus awaitEnd(Scrubs scrubs, DiskStore store) throws Exception {
-        for (int i = 0; i < 4000; i++) {
-            ScrubStatus status = order(scrubs, store, ScrubOrder.STATUS);
-            if (!status.running()) {
-                return status;
-            }
-            LockSupport.parkNanos(5_000_000);
-        }
-        throw new AssertionError("the scrub does not end: " + order(scrubs, store, ScrubOrder.STATUS));
-    }
-
-    private static MemoryStore memoryStore() { return new MemoryStore(new DiskId(0, 1), new OsdId("osd1"), ROOT); }
-
-    private static void put(DiskStore store, long number, int length) throws Exception {
-        assertThat(store.put(Shards.put(Shards.id(number), Shards.bytes(number, length))).get(10, TimeUnit.SECONDS))
-                .isInstanceOf(WriteResult.Stored.class);
-    }
-
+class ScrubsTest extends ScrubFixture {
     @ParameterizedTest
     @ValueSource(longs = {64 << 10, 1 << 20, 50 << 20, 1L << 30})
     @DisplayName("S7 S62: a limit of L is kept within a tenth, whatever the sizes of shards")
@@ -293,34 +208,7 @@ class ScrubsTest {
     @DisplayName("S62: each pass reads its share of whole blobs, also where their counters rise in steps")
     void noPassGoesWithoutWholeBlobs(long step) {
         LongStream.range(0, 64).forEach(
-                pass -> assertThat(LongStream.range(0, 6400).filter(i -> DiskScrub.hasItsTurn(i * step, pass, 64)).count()).isEqualTo(100));
-    }
-
-    private final FaultyDisk disk = new FaultyDisk();
-    private final MemoryIndexes indexes = new MemoryIndexes();
-    private final ReadMemory memory = new ReadMemory(8L << 20);
-
-    private DiskStore open(long seed) throws DiskRefused {
-        return new DiskStoreOpener(disk, indexes, Clock.system(), Ticker.system(), RandomSource.seeded(seed), memory, new SpaceLedger())
-                .open(ROOT, CLUSTER, CONFIG, (_, _, _) -> {});
-    }
-
-    private DiskStore formatted() throws DiskRefused {
-        new DiskFormatter(disk, Clock.system(), RandomSource.seeded(1)).format(ROOT, CLUSTER, new OsdId("osd1"), Incarnation.of(1, 1));
-        return open(1);
-    }
-
-    private static void putLarge(DiskStore store, long number, int length) throws Exception {
-        ByteBuffer bytes = Shards.bytes(number, length);
-        if (!(store.openShardWrite("test", Shards.head(Shards.id(number), length)) instanceof WriteOpening.Opened(ShardWrite write))) {
-            throw new AssertionError("not opened");
-        }
-        for (int at = 0; at < length; at += 256 << 10) {
-            ByteBuffer piece = bytes.slice(at, Math.min(256 << 10, length - at));
-            write.append(Shards.crcs(Shards.id(number), at, piece), Shards.payload(piece)).get(10, TimeUnit.SECONDS);
-        }
-        assertThat(write.finish(Crc.of(bytes), Shards.manifest(Shards.id(number))).get(10, TimeUnit.SECONDS))
-                .isInstanceOf(WriteResult.Stored.class);
+                pass -> assertThat(LongStream.range(0, 6400).filter(i -> ScrubPass.hasItsTurn(i * step, pass, 64)).count()).isEqualTo(100));
     }
 
     @Test
@@ -410,10 +298,10 @@ class ScrubsTest {
     @Test
     void itsNoteSurvivesAPowerCutAtEachStepOrIsTheOneBefore() throws Exception {
         DiskStore store = formatted();
-        ScrubState before = ScrubState.NEVER.started(time.now()).checked(Shards.id(1), 10, false);
+        ScrubState before = ScrubState.NEVER.started(time.now()).checked(ScrubPlace.START.behind(Shards.id(1)), 1, 10, false);
         assertThat(store.keepNote("scrub", before.encode()).get(10, TimeUnit.SECONDS)).isTrue();
         for (int cut = 1;; cut++) {
-            ScrubState after = before.checked(Shards.id(cut + 1), 10, true);
+            ScrubState after = before.checked(ScrubPlace.inLog(new LogCursor(cut, 9000, 2, 700)), 1, 10, true);
             disk.cutPowerAt(cut);
             CompletableFuture<Boolean> kept = store.keepNote("scrub", after.encode());
             boolean told = kept.get(10, TimeUnit.SECONDS);
@@ -432,6 +320,44 @@ class ScrubsTest {
             assertThat(there).isIn(before, after);
             assertThat(!told || there.equals(after)).isTrue();
             before = there;
+        }
+    }
+
+    @Test
+    @DisplayName("S62: the shards of a disk that is closed during a pass are not called damaged, and the pass ends")
+    void diskThatIsClosedHasNoDamage() throws Exception {
+        DiskStore store = formatted();
+        for (int i = 0; i < 4; i++) {
+            putLarge(store, i, 1 << 20);
+        }
+        time.gateAfter(0);
+        try (Scrubs scrubs = scrubs(store, 1 << 20)) {
+            order(scrubs, store, ScrubOrder.START);
+            time.awaitGate();
+            store.close();
+            time.open();
+            await().until(() -> !order(scrubs, store, ScrubOrder.STATUS).note().isEmpty());
+            assertThat(found).isEmpty();
+
+            served.set(false);
+            scrubs.tick();
+            assertThat(order(scrubs, store, ScrubOrder.STATUS).running()).isFalse();
+        }
+    }
+
+    @Test
+    void goesOnFromANoteOfTheFirstFormat() throws Exception {
+        try (DiskStore store = formatted(); Scrubs scrubs = scrubs(store, 1 << 20)) {
+            for (int i = 0; i < 5; i++) {
+                put(store, i, 100);
+            }
+            ShardId second = store.list(Optional.empty(), 2, false).get().getLast().shard();
+            store.keepNote("scrub",
+                    Bytes.of(new FieldWriter().u8(1).bool(true).bool(true).bool(false).bool(false).bool(true).shard(second).i64(2)
+                            .i64(200).i64(0).i64(7).i64(0).i64(0).toArray()))
+                    .get();
+
+            assertThat(awaitEnd(scrubs, store)).extracting(ScrubStatus::shardsChecked, ScrubStatus::passes).containsExactly(5L, 8L);
         }
     }
 }

@@ -12,7 +12,9 @@ import io.objectio.common.id.OsdId;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskCondition;
 import io.objectio.osd.disk.DiskState;
+import io.objectio.osd.segment.LogCursor;
 import io.objectio.osd.segment.LogDamage;
+import io.objectio.osd.segment.LogStretch;
 import io.objectio.osd.store.CompactionResult;
 import io.objectio.osd.store.DeleteResult;
 import io.objectio.osd.store.DiskIdentity;
@@ -262,6 +264,9 @@ public final class MemoryStore implements DiskStore {
     public CompletableFuture<ShardLookup> describe(ShardId shard) { throw new AssertionError("the service does not describe"); }
 
     @Override
+    public CompletableFuture<LogStretch> checkLog(LogCursor from, int bytes) { return done(new LogStretch.End()); }
+
+    @Override
     public CompletableFuture<Optional<Long>> checkHeaders(long at) { return done(Optional.empty()); }
 
     @Override
@@ -296,7 +301,7 @@ public final class MemoryStore implements DiskStore {
             return CompletableFuture.failedFuture(new NotListedException("Input/output error"));
         }
         return done((after.isPresent() ? shards.tailMap(after.get(), false) : shards).values().stream().limit(limit)
-                .map(stored -> new ShardEntry(stored.head().shard(), stored.bytes().length(), stored.crc(),
+                .map(stored -> new ShardEntry(stored.head().shard(), stored.bytes().length(), stored.crc(), 1, 0,
                         quarantined.contains(stored.head().shard())))
                 .toList());
     }
