@@ -91,7 +91,7 @@ public final class ErasureCodecs {
         // If each fails by now what it passed at start, which was logged, the one in use goes on with its own failure at hand.
         CodecBackend best = ladder.best().orElse(before);
         for (BackendReport report : reports) {
-            if (report.state() == BackendReport.State.SLOW) {
+            if (report.state() == BackendReport.State.SLOW && report.name().equals(best.name())) {
                 LOG.warn("codec backend slow backend={} gigabytesPerSecond={} reason=\"{}\"", report.name(), gigabytes(report),
                         report.detail());
             }

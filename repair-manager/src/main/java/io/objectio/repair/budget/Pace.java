@@ -149,7 +149,7 @@ public final class Pace {
         }
         return words.values().stream().filter(Word::complains).max(Comparator.comparingInt(Word::micros))
                 .map(word -> String.format("gives way to clients: their p99 is %.1f ms", word.micros() / 1e3)
-                        + (word.quietMicros() == 0 ? "" : String.format(", quiet it was %.1f ms", word.quietMicros() / 1e3)))
+                        + (word.quietMicros() == 0 ? "" : String.format(", without repair about %.1f ms", word.quietMicros() / 1e3)))
                 .orElse("climbing as clients bear it") + String.format("; %.1f of %d calls at a time", level, maxCalls);
     }
 }

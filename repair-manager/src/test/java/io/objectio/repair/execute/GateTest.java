@@ -100,7 +100,7 @@ class GateTest {
 
         call(gate, 8, false, new Foreground(1, 1_000, 1_000, 20_000, false));
 
-        assertThat(gate.reason()).startsWith("gives way to clients: their p99 is 20.0 ms, quiet it was 10.0 ms");
+        assertThat(gate.reason()).startsWith("gives way to clients: their p99 is 20.0 ms, without repair about 10.0 ms");
     }
 
     @Test
