@@ -19,11 +19,11 @@ final class FreshReads implements AutoCloseable {
     /** Behind these there is more than a second of reads: better to say so. */
     private static final int MAX_QUEUED = 16_384;
 
-    /** The queue of reads is full; nothing was done. */
+    /** The queue of reads is full or closed; nothing was done. */
     static final class BusyException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        BusyException() { super(MAX_QUEUED + " reads of the metadata are queued", null, false, false); }
+        BusyException(String why) { super(why, null, false, false); }
     }
 
     private static final Logger log = LoggerFactory.getLogger(FreshReads.class);
@@ -71,7 +71,8 @@ final class FreshReads implements AutoCloseable {
             }
         });
         if (!queued) {
-            result.completeExceptionally(new BusyException());
+            result.completeExceptionally(
+                    new BusyException(threads.isShutdown() ? "the node is stopping" : MAX_QUEUED + " reads of the metadata are queued"));
         }
     }
 
