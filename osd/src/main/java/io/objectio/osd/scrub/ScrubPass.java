@@ -33,6 +33,8 @@ final class ScrubPass {
     private static final long NOTE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long WORTH_WAITING_NANOS = Duration.ofMillis(5).toNanos();
     private static final Duration BUSY_PAUSE = Duration.ofMillis(50);
+    private static final Duration REPAIR_PAUSE = Duration.ofMillis(200);
+    private static final int REPAIR_PAUSES = 10;
 
     private final DiskScrub scrub;
     private final DiskStore store;
@@ -71,6 +73,7 @@ final class ScrubPass {
     }
 
     private void checkStretch(ScrubPlace place) throws InterruptedException, ExecutionException {
+        giveWay();
         int bytes = Math.clamp(around.settings().bytesPerSecond() / STRETCHES_A_SECOND, HEADER_BYTES, DiskStore.MAX_READ_BYTES);
         switch (logBytesLeft < 0 ? new LogStretch.End() : store.checkLog(place.log(), bytes).get()) {
             case LogStretch.Sound(LogCursor next, int shards, long shardBytes, long readBytes) -> {
@@ -107,6 +110,9 @@ final class ScrubPass {
         }
         for (ShardEntry entry : page) {
             pay(ROW_BYTES + (place.wants(entry) ? entry.length() : 0));
+            if (place.wants(entry)) {
+                giveWay();
+            }
             if (!scrub.wanted() || !check(place, entry)) {
                 break;
             }
@@ -185,6 +191,13 @@ final class ScrubPass {
         if (around.ticker().nanos() - notedAt >= NOTE_NANOS) {
             notedAt = around.ticker().nanos();
             scrub.keep().get();
+        }
+    }
+
+    /** The more of a disk's time a rebuild takes, the longer this does. */
+    private void giveWay() throws InterruptedException {
+        for (int i = 0; i < REPAIR_PAUSES && store.seeksForRepair(); i++) {
+            around.scheduler().pause(REPAIR_PAUSE);
         }
     }
 

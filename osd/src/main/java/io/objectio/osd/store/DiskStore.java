@@ -114,6 +114,9 @@ public interface DiskStore extends AutoCloseable {
     /** Whether repair has found that its device seeks. */
     boolean seeks();
 
+    /** Whether it does, and has a request of repair at this moment. */
+    boolean seeksForRepair();
+
     /** What a service of this disk has noted under the name; empty if nothing, or nothing that can be read. */
     CompletableFuture<Optional<Bytes>> note(String name);
 

@@ -127,6 +127,9 @@ final class LogDiskStore implements DiskStore {
     public boolean seeks() { return parts.way().seeks(); }
 
     @Override
+    public boolean seeksForRepair() { return parts.way().seeksForRepair(); }
+
+    @Override
     public void tick() {
         upkeep.tick();
         cached.tick();

@@ -51,6 +51,7 @@ final class RightOfWay {
     private final RepairRoom arm;
     private final SeekDetector device;
     private final AtomicInteger clientsReading = new AtomicInteger();
+    private final AtomicInteger callsOfRepair = new AtomicInteger();
     private volatile long clientAt;
 
     /** disk: one on the device, for the log; processorsRest: as {@link ProcessorShare#restNanos}; pause: holds its thread for about so many nanoseconds. */
@@ -84,13 +85,20 @@ final class RightOfWay {
 
     /** Runs all that one call of repair does at the disk, on this thread: index, head and directory take seeks as the bytes do. */
     <T, E extends Exception> T withArm(Work<T, E> work) throws E {
-        if (!seeks() || noClients()) {
-            return work.get();
-        }
-        try (RepairRoom.Turn _ = arm.enter(1)) {
-            return work.get();
+        callsOfRepair.incrementAndGet();
+        try {
+            if (!seeks() || noClients()) {
+                return work.get();
+            }
+            try (RepairRoom.Turn _ = arm.enter(1)) {
+                return work.get();
+            }
+        } finally {
+            callsOfRepair.decrementAndGet();
         }
     }
+
+    boolean seeksForRepair() { return seeks() && callsOfRepair.get() > 0; }
 
     /** {@link #forRepair(int, int, Work)} of one request. */
     <T, E extends Exception> T forRepair(int bytes, Work<T, E> read) throws E {

@@ -360,4 +360,19 @@ class ScrubsTest extends ScrubFixture {
             assertThat(awaitEnd(scrubs, store)).extracting(ScrubStatus::shardsChecked, ScrubStatus::passes).containsExactly(5L, 8L);
         }
     }
+
+    @Test
+    @DisplayName("R23: it leaves a disk that seeks to a rebuild, but for one read in two seconds")
+    void givesWayToRepair() throws Exception {
+        MemoryStore store = memoryStore();
+        store.repairs = true;
+        put(store, 1, 100);
+        put(store, 2, 100);
+        try (Scrubs scrubs = scrubs(store, 1 << 20)) {
+            order(scrubs, store, ScrubOrder.START);
+
+            assertThat(awaitEnd(scrubs, store).shardsChecked()).isEqualTo(2);
+            assertThat(Duration.ofNanos(time.nanos())).as("the log and two shards").hasSeconds(6);
+        }
+    }
 }

@@ -66,6 +66,7 @@ public final class MemoryStore implements DiskStore {
     public DiskState state = DiskState.HEALTHY;
     public String stateCause = "";
     public boolean closed;
+    public boolean repairs;
     public DiskPace pace = DiskPace.UNKNOWN;
     /** What happens after a report has read the state. */
     public Runnable whileReported = () -> {};
@@ -375,4 +376,7 @@ public final class MemoryStore implements DiskStore {
 
     @Override
     public boolean seeks() { return false; }
+
+    @Override
+    public boolean seeksForRepair() { return repairs; }
 }

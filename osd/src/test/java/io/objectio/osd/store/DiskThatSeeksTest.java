@@ -77,8 +77,10 @@ class DiskThatSeeksTest extends FaultyStoreFixture {
         Runnable endIt = beginALongRead();
         try {
             release(readForRepair());
+            assertThat(store.seeksForRepair()).isTrue();
         } finally {
             endIt.run();
         }
+        await().until(() -> !store.seeksForRepair());
     }
 }
