@@ -24,10 +24,14 @@ final class FakeOsd implements RpcHandler {
     }
 
     final Map<Key, Integer> crcs = new ConcurrentSkipListMap<>();
+    final CompletableFuture<Void> asked = new CompletableFuture<>();
+    /** It looks at its shards when this is done. */
+    volatile CompletableFuture<Void> ready = CompletableFuture.completedFuture(null);
 
     @Override
     public CompletionStage<Message> handle(Message request, RpcPeer peer) {
-        return CompletableFuture.completedFuture(switch (request) {
+        asked.complete(null);
+        return ready.thenApply(_ -> switch (request) {
             case OsdRequest.VerifyShards(var disk, var shards) ->
                 new OsdResponse.Verified(shards.stream().<OsdResponse.ShardCheck>map(shard -> {
                     Integer crc = crcs.get(new Key(disk, shard));

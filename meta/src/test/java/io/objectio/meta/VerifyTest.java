@@ -1,6 +1,7 @@
 package io.objectio.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.cluster.PgRow;
@@ -12,12 +13,15 @@ import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.ObjectKey;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
+import io.objectio.meta.service.MetaServiceConfig;
+import io.objectio.meta.service.RemovalConfig;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.ShardHealth;
 import io.objectio.protocol.meta.Condition;
 import io.objectio.protocol.meta.Extent;
 import io.objectio.protocol.meta.MetaError;
+import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
@@ -26,12 +30,16 @@ import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.meta.RepairTask.CheckedBlob;
 import io.objectio.protocol.meta.WrittenBlob;
 import io.objectio.protocol.meta.WrittenBody;
+import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.memory.MemoryNetwork;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +47,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups are made as disks come, and shards on (fake) OSDs are compared with the metadata. */
 class VerifyTest {
@@ -54,7 +64,8 @@ class VerifyTest {
 
     @BeforeEach
     void start() throws Exception {
-        NodeFixture.Node node = fixture.startAlone(directory);
+        NodeFixture.Node node = fixture.startAlone(directory,
+                MetaServiceConfig.DEFAULT.withRemoval(new RemovalConfig(Duration.ZERO, true)));
         resources.add(node);
         MemoryNetwork.Registration server = fixture.network.serve("osd1", osd, Runnable::run, 1000);
         resources.add(server);
@@ -192,6 +203,48 @@ class VerifyTest {
         assertThat(object.shards()).allMatch(shard -> shard.health() == ShardHealth.OK).extracting(AdminResponse.VerifiedShard::sound)
                 .containsExactly(false, false, false, true, true, true);
         assertThat(((AdminResponse.RepairStatus) fixture.ask(meta, new AdminRequest.GetRepairStatus())).waiting()).isPositive();
+    }
+
+    /** Its rows are read, and the disks answer when osd.ready is done. */
+    private CompletableFuture<Message> beginAPage() throws Exception {
+        osd.ready = new CompletableFuture<>();
+        CompletableFuture<Message> page = fixture.send(meta, new AdminRequest.VerifyFull(""));
+        osd.asked.get(20, TimeUnit.SECONDS);
+        return page;
+    }
+
+    @Test
+    @DisplayName("S81: a deleted object whose shards are removed while verify --full asks for them is no lost data")
+    void whatIsRemovedMeanwhileIsNotLost() throws Exception {
+        PgRow pg = fixture.awaitGroups(meta).pgs().getFirst();
+        BucketId bucket = fixture.createBucket(meta, session, 1, "photos");
+        DiskId disk = putObject(pg, bucket).getFirst().disk();
+        CompletableFuture<Message> page = beginAPage();
+
+        fixture.submit(meta, session, 3, new Mutation.DeleteObjects(bucket, List.of(new ObjectKey("key")), Condition.NONE));
+        await().until(() -> !((MetaResponse.CondemnedAre) fixture.ask(meta, new MetaRequest.GetCondemned(disk, 10))).shards().isEmpty());
+        osd.crcs.clear();
+        osd.ready.complete(null);
+
+        assertThat((AdminResponse.VerifiedPage) page.get()).returns(0L, AdminResponse.VerifiedPage::unrecoverable)
+                .returns(List.of(), AdminResponse.VerifiedPage::problems).returns(false, AdminResponse.VerifiedPage::done);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @DisplayName("S81: a shard that gets a place while verify --full asks for the others is judged by what is there")
+    void whatIsPlacedMeanwhileIsReadThere(boolean intact) throws Exception {
+        FakeOsd.Key key = putObject(fixture.awaitGroups(meta).pgs().getFirst(), fixture.createBucket(meta, session, 1, "photos"))
+                .getFirst();
+        fixture.submit(meta, SessionId.NONE, 0, new Mutation.ShardsLost(key.disk(), Incarnation.of(1, 1), List.of(key.shard())));
+        CompletableFuture<Message> page = beginAPage();
+
+        osd.crcs.put(key, intact ? CRCS.get(0) : 77);
+        fixture.submit(meta, SessionId.NONE, 0, new Mutation.ShardPlaced(key.shard(), key.disk(), Incarnation.of(1, 1), Long.MAX_VALUE));
+        osd.ready.complete(null);
+
+        assertThat((AdminResponse.VerifiedPage) page.get()).returns(0L, AdminResponse.VerifiedPage::missing).returns(intact ? 0L : 1L,
+                AdminResponse.VerifiedPage::corrupt);
     }
 
     private List<AdminResponse.VerifiedPage> verifyFull() throws Exception {

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Has shards read whole where the metadata has them, on all disks at once, and judges them by their commits. Blocking: for virtual threads. */
 final class ShardChecks {
@@ -36,11 +38,44 @@ final class ShardChecks {
     /** detail: if it is OK, why it is no redundancy all the same; as a rule empty. */
     record Found(ShardHealth health, int crc, String detail) {}
 
+    /** Of one view of the metadata. */
+    record Rows(ClusterMap map, List<BlobRow> blobs) {}
+
+    /** rows: what the findings hold for. */
+    record Checked(Rows rows, List<Expected> shards, Map<ShardId, Found> found) {
+        Found of(Expected shard) { return found.getOrDefault(shard.shard(), new Found(ShardHealth.UNREACHABLE, 0, "no answer")); }
+    }
+
     private final Rpc rpc;
+    private final Function<List<BlobRow>, Rows> current;
 
-    ShardChecks(Rpc rpc) { this.rpc = rpc; }
+    /** current: gives such blobs as the metadata has them now. */
+    ShardChecks(Rpc rpc, Function<List<BlobRow>, Rows> current) {
+        this.rpc = rpc;
+        this.current = current;
+    }
 
-    static List<Expected> expected(ClusterMap map, List<BlobRow> blobs) {
+    /**
+     * A shard is bad only if the rows name its disk both before and after that was asked: one that has moved meanwhile is read at its new place, and a blob whose
+     * garbage window has ended is left out.
+     */
+    Checked check(Rows first) {
+        Checked checked = new Checked(first, expected(first.map(), first.blobs()), new HashMap<>());
+        List<Expected> unread = checked.shards();
+        while (!unread.isEmpty()) {
+            checked.found().putAll(read(checked.rows().map(), unread));
+            if (unread.stream().map(checked::of).allMatch(found -> found.health() == ShardHealth.OK)) {
+                break;
+            }
+            Map<ShardId, Optional<DiskId>> asked = checked.shards().stream().collect(Collectors.toMap(Expected::shard, Expected::disk));
+            Rows now = current.apply(checked.rows().blobs());
+            checked = new Checked(now, expected(now.map(), now.blobs()), checked.found());
+            unread = checked.shards().stream().filter(shard -> !shard.disk().equals(asked.get(shard.shard()))).toList();
+        }
+        return checked;
+    }
+
+    private static List<Expected> expected(ClusterMap map, List<BlobRow> blobs) {
         List<Expected> expected = new ArrayList<>();
         for (int number = 0; number < blobs.size(); number++) {
             BlobRow blob = blobs.get(number);
@@ -60,7 +95,7 @@ final class ShardChecks {
                 : Optional.of(pg.slots().get(index).home(blob.blob())).filter(disk -> !disk.equals(Slot.NOWHERE));
     }
 
-    Map<ShardId, Found> check(ClusterMap map, List<Expected> expected) {
+    private Map<ShardId, Found> read(ClusterMap map, List<Expected> expected) {
         Map<ShardId, Found> found = new HashMap<>();
         Map<DiskId, List<Expected>> byDisk = new LinkedHashMap<>();
         for (Expected shard : expected) {

@@ -65,7 +65,8 @@ final class Verifier {
         this.desk = desk;
         this.diverged = diverged;
         this.rpc = rpc;
-        this.checks = new ShardChecks(rpc);
+        this.checks = new ShardChecks(rpc,
+                blobs -> reads.view(reader -> new ShardChecks.Rows(cache.map(reader), reader.current(blobs))).join());
     }
 
     // ---- one object
@@ -78,11 +79,13 @@ final class Verifier {
     }
 
     private Message checkObject(String bucket, String key, ObjectSlice.Blobs rows) {
-        List<Expected> expected = ShardChecks.expected(rows.map(), rows.blobs());
-        Map<ShardId, Found> found = checks.check(rows.map(), expected);
-        List<AdminResponse.VerifiedShard> shards = expected.stream().map(shard -> {
-            Found what = found.getOrDefault(shard.shard(), new Found(ShardHealth.UNREACHABLE, 0, "no answer"));
-            Optional<DiskRow> disk = shard.disk().flatMap(rows.map()::disk);
+        ShardChecks.Checked checked = checks.check(new ShardChecks.Rows(rows.map(), rows.blobs()));
+        if (checked.rows().blobs().size() < rows.blobs().size()) {
+            return new MetaResponse.Failed(MetaError.SOURCE_CHANGED, bucket + "/" + key + " has changed meanwhile; begin again");
+        }
+        List<AdminResponse.VerifiedShard> shards = checked.shards().stream().map(shard -> {
+            Found what = checked.of(shard);
+            Optional<DiskRow> disk = shard.disk().flatMap(checked.rows().map()::disk);
             return new AdminResponse.VerifiedShard(rows.firstNumber() + shard.blob(), shard.shard().index(), what.health(), shard.crc(),
                     what.crc(),
                     disk.map(row -> row.osd().name()).orElse(""), disk.map(DiskRow::path).orElse(""), what.detail());
@@ -120,26 +123,25 @@ final class Verifier {
                     0, 0,
                     0, 0, List.of());
         }
-        List<Expected> expected = ShardChecks.expected(page.map(), page.blobs());
-        Map<ShardId, Found> found = checks.check(page.map(), expected);
+        ShardChecks.Checked checked = checks.check(new ShardChecks.Rows(page.map(), page.blobs()));
+        ShardChecks.Rows now = checked.rows();
         Tally tally = new Tally();
         Map<BlobId, Integer> good = new HashMap<>();
-        for (Expected shard : expected) {
-            Found what = found.getOrDefault(shard.shard(), new Found(ShardHealth.UNREACHABLE, 0, "no answer"));
-            tally.count(shard, what, page.map());
+        for (Expected shard : checked.shards()) {
+            Found what = checked.of(shard);
+            tally.count(shard, what, now.map());
             if (what.health() == ShardHealth.OK && page.givenUp().contains(shard.shard())) {
                 // It was a cable, or somebody has put the file back: it counts again when repair has seen that too.
                 tally.doubt(shard, Finding.Kind.CORRUPT);
             }
             good.merge(shard.shard().blob(), what.health() == ShardHealth.OK ? 1 : 0, Integer::sum);
         }
-        desk.findings(page.map(), tally.findings);
-        long unrecoverable = page.blobs().stream()
+        desk.findings(now.map(), tally.findings);
+        long unrecoverable = now.blobs().stream()
                 .filter(blob -> good.getOrDefault(blob.blob(), 0) < page.map().pg(blob.pg()).map(pg -> pg.scheme().k()).orElse(0)).count();
         BlobRow last = page.blobs().getLast();
-        return new AdminResponse.VerifiedPage("b:" + place(last.pg(), last.blob()), false, page.total(), page.blobs().size(),
-                expected.size(),
-                tally.corrupt, tally.missing, tally.unreachable, unrecoverable, 0, tally.problems);
+        return new AdminResponse.VerifiedPage("b:" + place(last.pg(), last.blob()), false, page.total(), now.blobs().size(),
+                checked.shards().size(), tally.corrupt, tally.missing, tally.unreachable, unrecoverable, 0, tally.problems);
     }
 
     /** Shards are read whole: so many blobs that a page is answered in seconds. */

@@ -117,6 +117,13 @@ public final class MetaReader implements AutoCloseable {
     /** Is the shard one of them? */
     public boolean isDamaged(ShardId shard) { return DamagedCatalog.has(view, shard); }
 
+    /** These blobs as they are now, without those that are condemned or gone. */
+    public List<MetaResponse.BlobRow> current(List<MetaResponse.BlobRow> blobs) {
+        ObjectReader reader = new ObjectReader(view);
+        return blobs.stream().flatMap(old -> BlobCatalog.findKept(view, old.pg(), old.blob())
+                .map(record -> reader.blobRow(old.pg(), old.blob(), record)).stream()).toList();
+    }
+
     /** Bytes, without parity; 0 if it has no row. */
     public long blobLength(PgId pg, BlobId blob) {
         return BlobCatalog.find(view, pg, blob).map(BlobRecord::length).orElse(0L);
