@@ -114,7 +114,8 @@ final class CheckRun implements TaskRun {
         bad.addAll(Placing.reportDamaged(tools.meta(),
                 made.values().stream().filter(one -> one.outcome() instanceof Outcome.Durable).toList()));
         for (BlobPlan plan : plans) {
-            Optional.ofNullable(asked.get(plan.blob().row().blob())).ifPresent(blob -> tell(plan, blob, seen, made, placed));
+            Optional.ofNullable(asked.get(plan.blob().row().blob())).filter(blob -> !rebuilding.wasRemoved(blob.blob()))
+                    .ifPresent(blob -> tell(plan, blob, seen, made, placed));
         }
         Set<ShardId> mended = mendedInPlace(plans, made);
         Set<ShardId> good = Stream.concat(placed.stream(), mended.stream()).collect(Collectors.toSet());
@@ -222,7 +223,6 @@ final class CheckRun implements TaskRun {
                 String problem = switch (outcome) {
                     case Outcome.Durable() -> "";
                     case Outcome.Unrepairable(var why, var passing) -> {
-                        tools.figures().unrepairable();
                         cause = passing ? why : cause;
                         yield what.state() == State.DAMAGED ? what.detail() + "; " + why : why;
                     }

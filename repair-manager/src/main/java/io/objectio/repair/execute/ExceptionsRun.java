@@ -128,10 +128,7 @@ final class ExceptionsRun implements TaskRun {
                             cause = "older copies are deleted from the disk first";
                         }
                     }
-                    case Outcome.Unrepairable(var why, var _) -> {
-                        cause = why;
-                        tools.figures().unrepairable();
-                    }
+                    case Outcome.Unrepairable(var why, var _) -> cause = why;
                     case Outcome.NotNow(var why) -> cause = why;
                 }
             }

@@ -182,10 +182,7 @@ final class MoveRun implements TaskRun {
     private void remember(Outcome outcome) {
         switch (outcome) {
             case Outcome.Durable() -> rebuilt++;
-            case Outcome.Unrepairable(var why, var _) -> {
-                cause = why;
-                tools.figures().unrepairable();
-            }
+            case Outcome.Unrepairable(var why, var _) -> cause = why;
             case Outcome.NotNow(var why) -> cause = why;
         }
     }

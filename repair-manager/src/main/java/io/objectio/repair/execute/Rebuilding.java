@@ -2,6 +2,7 @@ package io.objectio.repair.execute;
 
 import io.objectio.codec.layout.StripeLayout;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.id.BlobId;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,7 @@ final class Rebuilding {
     private final Detours detours;
     /** Plans whose maker did not answer, or got no answer from sources that it needed. */
     private final Queue<BlobPlan> cutOff = new ConcurrentLinkedQueue<>();
+    private final Set<BlobId> removed = new HashSet<>();
     private final long recalls;
     private boolean recalled;
 
@@ -91,15 +94,33 @@ final class Rebuilding {
         return new StripeLayout(scheme.k(), scheme.m(), plan.blob().row().length(), scheme.cellBytes()).shardLength();
     }
 
-    /** An outcome for each target of each plan. endangered: the next loss would be data, so what only spares disks is left aside. */
+    /** An outcome for each target of each plan, all of one group. endangered: the next loss would be data, so what only spares disks is left aside. */
     Map<ShardId, Made> run(List<BlobPlan> plans, CodingScheme scheme, boolean endangered) throws OutOfReachException, InterruptedException {
         cutOff.clear();
         Map<ShardId, Made> made = ask(plans, detours::maker, scheme, endangered);
         for (List<BlobPlan> again : cutOff.stream().collect(Collectors.groupingBy(plan -> plan.firstTarget().address())).values()) {
             made.putAll(byDetour(again, scheme, endangered));
         }
+        countUnrepairable(made);
         return made;
     }
+
+    /** Not those of a blob whose garbage window has ended since it was planned. */
+    private void countUnrepairable(Map<ShardId, Made> made) throws OutOfReachException, InterruptedException {
+        List<ShardId> failed = made.entrySet().stream().filter(one -> one.getValue().outcome() instanceof Outcome.Unrepairable)
+                .map(Map.Entry::getKey).toList();
+        if (!failed.isEmpty()) {
+            List<BlobId> blobs = failed.stream().map(ShardId::blob).distinct().toList();
+            removed.addAll(blobs);
+            meta.get(failed.getFirst().pg(), blobs).blobs().forEach(kept -> {
+                removed.remove(kept.row().blob());
+                figures.unrepairable();
+            });
+        }
+    }
+
+    /** Has it failed only because it is no blob any more? */
+    boolean wasRemoved(BlobId blob) { return removed.contains(blob); }
 
     /**
      * Tries other OSDs with two blobs, as one may be past repair, and gives the rest to the first that makes either. If none does: what those two lack

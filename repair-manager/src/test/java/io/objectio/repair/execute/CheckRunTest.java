@@ -11,6 +11,7 @@ import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.osd.OsdRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,23 @@ class CheckRunTest {
         RepairReport.Shard shard = checkTheFirstShard(1);
         assertThat(shard.lasting()).isTrue();
         assertThat(shard.disk()).hasValue(disk(1));
+        assertThat(tools.figures().unrepairableCount()).isOne();
+    }
+
+    @Test
+    @DisplayName("S81: a deleted object whose shards are removed during its check raises no alarm")
+    void whatIsRemovedMeanwhileIsNotPastRepair() throws Exception {
+        cluster.down = request -> {
+            if (request instanceof OsdRequest.VerifyShards) {
+                cluster.blobs.clear();
+                IntStream.rangeClosed(1, 6).forEach(number -> cluster.on(disk(number)).clear());
+            }
+            return false;
+        };
+        var task = new RepairTask.Check(1, RepairTask.Check.OF_PASS, List.of(new RepairTask.CheckedBlob(PG, blob(1), List.of(0))));
+
+        assertThat(new CheckRun(task, tools).run().shards()).isEmpty();
+        assertThat(tools.figures().unrepairableCount()).isZero();
     }
 
     @ParameterizedTest
