@@ -105,6 +105,8 @@ final class Standalone implements DaemonProcess.Service {
             }
             await(CompletableFuture.allOf(osds.stream().map(OsdNode::registered).toArray(CompletableFuture[]::new)),
                     "OSDs to register with " + meta);
+            // Only while the OSDs serve: a verification that outlasts a restart would find all shards out of reach.
+            meta.serveCli(resources);
             if (!roster.store().formed()) {
                 directory.write(roster.store().whenFormed());
             }
@@ -113,7 +115,7 @@ final class Standalone implements DaemonProcess.Service {
                     .withReadBytes(OsdMemory.CLIENT_READ_BYTES)
                     .withBaseDomain(config.domain()).withTls(StandaloneTls.prepare(config, clock, random, scheduler));
             GatewayNode gateway = openGateway(GATEWAY, gatewayConfig, metrics);
-            resources.add("repair", RepairNode.start(config.tuning().repair(), REPAIR, rpc(RpcPeer.Role.REPAIR, REPAIR.name()),
+            resources.add("repair", RepairNode.start(config.tuning().repair(), REPAIR, rpc(resources, RpcPeer.Role.REPAIR, REPAIR.name()),
                     meta.addresses(), metrics, ticker, random));
             resources.add("ops", OpsServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), config.opsPort()), metrics,
                     gateway::obstacles));
@@ -146,6 +148,9 @@ final class Standalone implements DaemonProcess.Service {
     private List<OsdNode> makeOsds(OsdNode.PathKeeper keeper) {
         OsdMemory memory = resources.add("memory of the OSDs", new OsdMemory(clock, ticker, random));
         List<OsdNode> osds = new ArrayList<>();
+        // One after the other, those of many hard disks take longer than systemd waits.
+        List<Resources> ofOsds = new ArrayList<>();
+        resources.add("OSDs", () -> Resources.closeSideBySide(ofOsds));
         // Rebuilds come long after the choice.
         OsdNode.Healing healing = new OsdNode.Healing(codecs::codec, RebuildMemory.standard(Runtime.getRuntime().availableProcessors()),
                 config.tuning().scrub().settings(),
@@ -155,13 +160,15 @@ final class Standalone implements DaemonProcess.Service {
             OsdSettings settings = OsdSettings.of(entry.getKey(), roster.cluster(), MemoryNetwork.SCHEME + name,
                     FailureDomain.ofHost("localhost"),
                     entry.getValue(), meta.addresses()).withStore(DiskStoreConfig.DEFAULT.withFailures(config.tuning().failedDisk()));
-            OsdNode osd = resources.add(name,
-                    new OsdNode(settings, rpc(RpcPeer.Role.OSD, name), memory.opener(), healing, ticker, scheduler,
+            Resources its = new Resources();
+            ofOsds.add(its);
+            OsdNode osd = its.add(name,
+                    new OsdNode(settings, rpc(its, RpcPeer.Role.OSD, name), memory.opener(), healing, ticker, scheduler,
                             new OsdNode.Orders(keeper, Optional.of(memory.switches()))));
             // One thread hands the cells of an OSD over in the order in which they were sent; the disks have their own.
-            ExecutorService order = resources.add(name + " executor",
+            ExecutorService order = its.add(name + " executor",
                     UsualPriority.singleThread(name + "-rpc"));
-            resources.add(name + " server", network.serve(name, osd.handler(), order, MAX_CONCURRENT));
+            its.add(name + " server", network.serve(name, osd.handler(), order, MAX_CONCURRENT));
             osds.add(osd);
         }
         return osds;
@@ -169,12 +176,12 @@ final class Standalone implements DaemonProcess.Service {
 
     /** A gateway over this store's metadata and OSDs. Any number of them may serve side by side; they are closed with the store. */
     GatewayNode openGateway(NodeId node, GatewayConfig gatewayConfig, MetricsRegistry registry) throws StartRefused, InterruptedException {
-        return resources.add(node.name(), GatewayNode.start(gatewayConfig, node, rpc(RpcPeer.Role.GATEWAY, node.name()),
+        return resources.add(node.name(), GatewayNode.start(gatewayConfig, node, rpc(resources, RpcPeer.Role.GATEWAY, node.name()),
                 meta.addresses(), codecs.await(), registry, clock, ticker, scheduler, random));
     }
 
-    private Rpc rpc(RpcPeer.Role role, String name) {
-        return resources.add("rpc of " + name, new MemoryRpc(network, role, name, ticker, scheduler, MAX_PENDING));
+    private Rpc rpc(Resources owner, RpcPeer.Role role, String name) {
+        return owner.add("rpc of " + name, new MemoryRpc(network, role, name, ticker, scheduler, MAX_PENDING));
     }
 
     static void await(CompletableFuture<Void> future, String what) throws StartRefused, InterruptedException {

@@ -102,7 +102,6 @@ final class StandaloneMeta implements AutoCloseable {
     void start() throws StartRefused, IOException, InterruptedException {
         refuseRaftPortsInUse();
         members.start();
-        serveCli();
     }
 
     /** From when on the store is remembered as made: a copy must not bring it back as one that is not. */
@@ -127,9 +126,9 @@ final class StandaloneMeta implements AutoCloseable {
     }
 
     /** Nodes prove a secret that is made anew at each start: nobody outside this process has it, so only clients get in. */
-    private void serveCli() throws StartRefused {
-        NettyTransport transport = resources.add("transport", NettyTransport.start(1));
-        NettyRpcServer server = resources.add("admin server",
+    void serveCli(Resources owner) throws StartRefused {
+        NettyTransport transport = owner.add("transport", NettyTransport.start(1));
+        NettyRpcServer server = owner.add("admin server",
                 new NettyRpcServer(transport, Optional.empty(), true, Identity.node(roster.cluster(), RpcPeer.Role.META, NODE.name()),
                         CredentialLookup.nodesAndClients(random.bytes(SECRET_BYTES),
                                 (role, name) -> members.any().clients().find(role, name)),

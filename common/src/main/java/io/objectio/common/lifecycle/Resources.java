@@ -2,6 +2,9 @@ package io.objectio.common.lifecycle;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +19,13 @@ public final class Resources implements AutoCloseable {
     public <T extends AutoCloseable> T add(String name, T resource) {
         entries.push(new Entry(name, resource));
         return resource;
+    }
+
+    /** Closes each on a thread of its own, and waits for all. */
+    public static void closeSideBySide(List<Resources> all) {
+        try (ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("closing-", 0).factory())) {
+            all.forEach(one -> threads.execute(one::close));
+        }
     }
 
     @Override
