@@ -22,11 +22,13 @@ final class ScrubPass {
     private static final Logger log = LoggerFactory.getLogger(ScrubPass.class);
     private static final int PAGE = 256;
     /** What a line of the inventory counts as: small shards are not free. */
-    private static final int ROW_BYTES = 128;
+    private static final int ROW_BYTES = 64;
     /** Both copies of a superblock, or of a segment's header. */
     private static final int HEADER_BYTES = 8192;
     /** Shards that are read for a whole blob; what the scheme is, does not matter so exactly. */
     private static final int BLOB_TIMES = 4;
+    /** A shard that was written alone fills a block, and the mark behind it another. The limit is on shards, not on that. */
+    private static final long PADDING_BYTES = 8192;
     private static final int STRETCHES_A_SECOND = 8;
     /** Each takes a walk through the whole inventory. */
     private static final int MAX_DOUBTS = 32;
@@ -80,7 +82,7 @@ final class ScrubPass {
                 scrub.standsStill("");
                 logBytesLeft -= next.equals(place.log()) ? 0 : readBytes;
                 count(ScrubPlace.inLog(next), shards, shardBytes, false);
-                pay(Math.max(shardBytes, readBytes / 2));
+                pay(Math.max(shardBytes, (readBytes - shards * PADDING_BYTES) / 2));
                 // This was paid afterwards, and the next read has to wait for it.
                 pay(0);
             }

@@ -97,6 +97,16 @@ class LogScrubTest extends ScrubFixture {
         assertThat(store.stats().usedBytes() * 1e9 / time.nanos() / bytesPerSecond).isBetween(0.9, 1.1);
     }
 
+    @Test
+    @DisplayName("S62: a limit is kept within a tenth by shards that have a block each and fill less than half of it")
+    void paddingDoesNotSlowIt() throws Exception {
+        for (int i = 0; i < 1500; i++) {
+            put(store, i, 1800);
+        }
+
+        assertThat(pass(64 << 10).bytesChecked() * 1e9 / time.nanos() / (64 << 10)).isBetween(0.9, 1.1);
+    }
+
     static IntStream seeds() { return IntStream.range(0, Integer.getInteger("objectio.scrub.seeds", 60)); }
 
     @ParameterizedTest
