@@ -3,6 +3,7 @@ package io.objectio.gateway;
 import io.objectio.codec.ErasureCodecs;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.NodeId;
+import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
@@ -126,6 +127,7 @@ public final class GatewayNode implements AutoCloseable {
     public boolean awaitReady(Duration atMost) throws InterruptedException {
         long deadline = ticker.nanos() + atMost.toNanos();
         while (!obstacles().isEmpty()) {
+            DaemonProcess.throwIfStopping();
             if (ticker.nanos() > deadline) {
                 return false;
             }

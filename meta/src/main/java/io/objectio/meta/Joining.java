@@ -1,6 +1,7 @@
 package io.objectio.meta;
 
 import io.objectio.common.id.NodeId;
+import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.Ticker;
@@ -137,6 +138,7 @@ public final class Joining implements AutoCloseable {
         long begun = ticker.nanos();
         String why = "";
         for (int i = 0; ticker.nanos() - begun < INVITED_WITHIN.toNanos(); i++) {
+            DaemonProcess.throwIfStopping();
             String address = addresses.get(i % addresses.size());
             try {
                 Message answer = rpc.call(address, new MetaRequest.Invite(node), CALL).get();

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DaemonProcess {
     private static final Logger log = LoggerFactory.getLogger(DaemonProcess.class);
+    private static final CompletableFuture<ProcessEnd> stopAsked = new CompletableFuture<>();
 
     /** What runs. */
     public interface Service extends AutoCloseable {
@@ -38,7 +39,6 @@ public final class DaemonProcess {
 
     /** Runs the service on this thread until the process is told to end; never returns. program: how messages to people begin. */
     public static void run(String program, Starter starter) {
-        CompletableFuture<ProcessEnd> stopAsked = new CompletableFuture<>();
         CountDownLatch never = new CountDownLatch(1);
         Thread main = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(() -> {
@@ -55,7 +55,7 @@ public final class DaemonProcess {
         }));
         ExitCode code = ExitCode.FAILED;
         try {
-            code = serveUntil(stopAsked, program, starter);
+            code = serve(program, starter);
         } finally {
             // Everything is closed by now. Halting gives the exit code that is meant, also after a signal.
             System.out.flush();
@@ -63,7 +63,14 @@ public final class DaemonProcess {
         }
     }
 
-    private static ExitCode serveUntil(CompletableFuture<ProcessEnd> stopAsked, String program, Starter starter) {
+    /** For a start that waits for other nodes. Its thread is not interrupted by a signal: that would close the files that it works on. */
+    public static void throwIfStopping() throws InterruptedException {
+        if (stopAsked.isDone()) {
+            throw new InterruptedException("the process is stopping");
+        }
+    }
+
+    private static ExitCode serve(String program, Starter starter) {
         ExitCode code;
         try (SystemdNotify systemd = new SystemdNotify(System.getenv()); Service service = starter.start()) {
             if (!stopAsked.isDone()) {
@@ -71,10 +78,8 @@ public final class DaemonProcess {
                 System.out.flush();
                 systemd.ready();
             }
-            ProcessEnd end = stopAsked.join();
+            code = awaitStop();
             systemd.stopping();
-            log.info("stopping cause={}", end.signal() ? "signal" : "exit");
-            code = end.code();
         } catch (StartRefused e) {
             System.err.println(program + ": " + e.getMessage());
             log.debug("start refused", e);
@@ -84,12 +89,21 @@ public final class DaemonProcess {
             log.debug("start refused", e);
             return ExitCode.USAGE;
         } catch (RuntimeException | InterruptedException | Error e) {
+            if (e instanceof InterruptedException && stopAsked.isDone()) {
+                return awaitStop();
+            }
             System.err.println(program + ": cannot start: " + e);
             log.error("start failed", e);
             return ExitCode.FAILED;
         }
         log.info("stopped");
         return code;
+    }
+
+    private static ExitCode awaitStop() {
+        ProcessEnd end = stopAsked.join();
+        log.info("stopping cause={}", end.signal() ? "signal" : "exit");
+        return end.code();
     }
 
     private static void awaitQuietly(CountDownLatch latch) {
