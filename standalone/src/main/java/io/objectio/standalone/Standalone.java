@@ -148,7 +148,7 @@ final class Standalone implements DaemonProcess.Service {
     private List<OsdNode> makeOsds(OsdNode.PathKeeper keeper) {
         OsdMemory memory = resources.add("memory of the OSDs", new OsdMemory(clock, ticker, random));
         List<OsdNode> osds = new ArrayList<>();
-        // One after the other, those of many hard disks take longer than systemd waits.
+        // One after the other, those of many hard disks may take longer than systemd waits.
         List<Resources> ofOsds = new ArrayList<>();
         resources.add("OSDs", () -> Resources.closeSideBySide(ofOsds));
         // Rebuilds come long after the choice.
