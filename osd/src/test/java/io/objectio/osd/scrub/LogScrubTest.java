@@ -141,7 +141,7 @@ class LogScrubTest extends ScrubFixture {
         ScrubFixture other = new ScrubFixture() {
         };
         try (DiskStore theirs = other.formatted()) {
-            put(theirs, 7, 50_000);
+            put(theirs, 7, 3000);
         }
         put(store, 1, 3000);
         restart();
