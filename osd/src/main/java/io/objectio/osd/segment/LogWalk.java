@@ -32,10 +32,11 @@ public final class LogWalk {
         this.liveBytes = from.liveBytes();
     }
 
-    /** Sound or Doubtful. end: where a record ends, in the segment. */
-    public LogStretch upTo(long end) throws IndexException {
+    /** Sound or Doubtful. end: where a record ends, in the segment. goesOn: run before each record, as their look-ups together may take longer than an I/O may. */
+    public LogStretch upTo(long end, Runnable goesOn) throws IndexException {
         Step step = Step.TAKEN;
         while (step == Step.TAKEN && offset() < end) {
+            goesOn.run();
             step = recordsLeft == 0 ? group() : record();
             at = recordsLeft == 0 ? GroupHeader.align(at) : at;
         }
