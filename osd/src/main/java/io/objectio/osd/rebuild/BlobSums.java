@@ -88,6 +88,8 @@ final class BlobSums {
         Digests digests = new Digests(new CRC32C(), Stream.generate(CRC32C::new).limit(shards).toList(), runs,
                 Stream.generate(BlobSums::md5).limit(runs.size()).toList());
         try (RebuildMemory.Lease lease = memory.lease(memory.cost(layout.cellLength(0)) * shards, MEMORY_PATIENCE)) {
+            // The scrubs of all disks may wait for the same silent one, whose shards are to be rebuilt just then.
+            lease.leavePlace();
             for (int stripe = 0; stripe < layout.stripeCount(); stripe++) {
                 stripe(codec, pg, blob, layout, stripe, places, digests, lease);
             }

@@ -94,6 +94,11 @@ public final class RebuildMemory {
             int kept = (int) Math.min(held, Math.ceilDiv(keptBytes, (long) UNIT));
             free.release(held - kept);
             held = kept;
+            leavePlace();
+        }
+
+        /** Keeps the memory, and lets the next rebuild begin. */
+        void leavePlace() {
             if (working) {
                 working = false;
                 places.release();

@@ -72,7 +72,7 @@ public final class WholeBlobs implements BlobCheck {
         for (int index = 0; index < k; index++) {
             Optional<Place> place = place(group, row, index);
             if (place.isEmpty()) {
-                return new Outcome.Unknown("shard " + (index + 1) + " is missing, or nobody knows where its disk is");
+                return new Outcome.Unknown("shard " + (index + 1) + " is missing, or its disk is away");
             }
             places.add(place.get());
         }
@@ -101,7 +101,9 @@ public final class WholeBlobs implements BlobCheck {
         Optional<DiskId> disk = exception.isPresent()
                 ? exception.get().elsewhere().map(at -> at.disk())
                 : Optional.of(group.slots().get(index).home(row.blob()));
-        return disk.flatMap(id -> map.get().flatMap(now -> now.disk(id).map(DiskRow::osd).flatMap(now::osd)).map(OsdRow::address)
+        // A host that has lost its power would cost a deadline for each blob.
+        return disk.flatMap(id -> map.get().filter(now -> now.there(id)).flatMap(now -> now.disk(id).map(DiskRow::osd).flatMap(now::osd))
+                .map(OsdRow::address)
                 .map(address -> new Place(index, id, address)));
     }
 }

@@ -20,11 +20,19 @@ import io.objectio.osd.rebuild.RebuildFixture.Blob;
 import io.objectio.osd.scrub.BlobCheck.Outcome;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
+import io.objectio.protocol.rpc.Message;
+import io.objectio.protocol.rpc.RpcException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -37,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WholeBlobsTest {
     private RebuildFixture fixture;
     private List<ShardException> exceptions = List.of();
+    private OsdState third = OsdState.UP;
 
     @BeforeEach
     void open() throws Exception { fixture = new RebuildFixture(); }
@@ -45,7 +54,8 @@ class WholeBlobsTest {
     void close() throws Exception { fixture.close(); }
 
     private Outcome check(Blob blob, int plainCrc, CrcList crcs) throws InterruptedException {
-        List<OsdRow> osds = fixture.nodes.stream().map(node -> new OsdRow(node.osd, node.address(), OsdState.UP)).toList();
+        List<OsdRow> osds = fixture.nodes.stream()
+                .map(node -> new OsdRow(node.osd, node.address(), node.equals(fixture.nodes.get(2)) ? third : OsdState.UP)).toList();
         List<DiskRow> disks = fixture.nodes.stream().map(node -> new DiskRow(node.disk(), node.osd, "/disk", Incarnation.of(1, 1),
                 DiskState.HEALTHY, 1000, FailureDomain.ofHost("h1"))).toList();
         PgRow row = new PgRow(RebuildFixture.PG, RebuildFixture.SCHEME, RebuildFixture.EPOCH,
@@ -104,5 +114,41 @@ class WholeBlobsTest {
         exceptions = List.of(
                 new ShardException(1, Optional.of(new MetaResponse.Elsewhere(fixture.nodes.get(7).disk(), Incarnation.of(1, 1)))));
         assertThat(check(blob, plainCrc(6, 70_000), blob.crcs())).isEqualTo(new Outcome.Good());
+    }
+
+    @Test
+    @DisplayName("S62: a scrub does not wait for an OSD that is DOWN")
+    void asksNoOsdThatIsDown() throws Exception {
+        Blob blob = fixture.stored(7, 4096);
+        third = OsdState.DOWN;
+
+        assertThat(check(blob, plainCrc(7, 4096), blob.crcs())).isEqualTo(new Outcome.Unknown("shard 3 is missing, or its disk is away"));
+    }
+
+    @Test
+    @DisplayName("S25: scrubs that wait for a silent disk hold up no rebuild")
+    void leavesThePlacesToRebuilds() throws Exception {
+        int scrubs = 24;
+        Blob blob = fixture.stored(8, 4096);
+        CountDownLatch waiting = new CountDownLatch(scrubs);
+        CompletableFuture<Message> silence = new CompletableFuture<>();
+        fixture.intercept = request -> {
+            if (!request.disk().equals(fixture.nodes.get(2).disk())) {
+                return Optional.empty();
+            }
+            waiting.countDown();
+            return Optional.of(silence);
+        };
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<Outcome>> checks = Stream.generate(() -> threads.submit(() -> check(blob, 0, blob.crcs()))).limit(scrubs).toList();
+            try {
+                assertThat(waiting.await(20, TimeUnit.SECONDS)).as("all have asked").isTrue();
+                fixture.one(6, fixture.wanted(blob, List.of(0, 1, 3, 4), fixture.at(2, 6)));
+                fixture.assertHolds(6, blob, 2);
+                assertThat(checks).noneMatch(Future::isDone);
+            } finally {
+                silence.completeExceptionally(new RpcException(RpcException.Code.CONNECTION_LOST, "killed"));
+            }
+        }
     }
 }
