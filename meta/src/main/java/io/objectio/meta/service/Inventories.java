@@ -2,7 +2,6 @@ package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
-import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
@@ -43,37 +42,32 @@ final class Inventories {
      */
     record Page(List<Blob> blobs, Set<DiskId> asked, List<String> silent, Optional<ShardId> next) {}
 
-    private final Rpc rpc;
+    private final DiskCalls calls;
 
-    Inventories(Rpc rpc) { this.rpc = rpc; }
+    Inventories(Rpc rpc) { this.calls = new DiskCalls(rpc, DEADLINE); }
 
     Page page(ClusterMap map, Optional<ShardId> after) {
-        Map<DiskRow, CompletableFuture<Message>> calls = new LinkedHashMap<>();
+        Map<DiskRow, CompletableFuture<Message>> asked = new LinkedHashMap<>();
         List<String> silent = new ArrayList<>();
         for (DiskRow disk : map.disks()) {
-            Optional<String> address = map.osd(disk.osd()).map(OsdRow::address).filter(_ -> map.readable(disk.id()));
-            if (address.isPresent()) {
-                calls.put(disk, rpc.call(address.get(), new OsdRequest.ListShards(disk.id(), after, PAGE, true), DEADLINE));
+            if (map.readable(disk.id())) {
+                asked.put(disk, calls.ask(map, new OsdRequest.ListShards(disk.id(), after, PAGE, true)));
             } else if (Superseded.by(map, disk).isEmpty()) {
                 silent.add(disk.osd() + " " + disk.path() + " is " + disk.state());
             }
         }
         Map<DiskId, List<OsdResponse.ShardEntry>> listed = new LinkedHashMap<>();
         Optional<ShardId> end = Optional.empty();
-        for (Map.Entry<DiskRow, CompletableFuture<Message>> call : calls.entrySet()) {
+        for (Map.Entry<DiskRow, CompletableFuture<Message>> call : asked.entrySet()) {
             DiskRow disk = call.getKey();
-            Message answer = call.getValue().handle((got, failure) -> got != null
-                    ? got
-                    : new OsdResponse.Refused(OsdResponse.Reason.DISK_AWAY, String.valueOf(failure))).join();
+            Message answer = call.getValue().join();
             if (answer instanceof OsdResponse.ShardPage(var shards, var more)) {
                 listed.put(disk.id(), shards);
                 if (more && !shards.isEmpty() && end.filter(known -> known.compareTo(shards.getLast().shard()) <= 0).isEmpty()) {
                     end = Optional.of(shards.getLast().shard());
                 }
             } else {
-                answer.payload().release();
-                silent.add(disk.osd() + " " + disk.path() + " does not answer ("
-                        + (answer instanceof OsdResponse.Refused(var _, var why) ? why : answer) + ")");
+                silent.add(disk.osd() + " " + disk.path() + " does not answer (" + DiskCalls.why(answer) + ")");
             }
         }
         return merged(listed, silent, end);

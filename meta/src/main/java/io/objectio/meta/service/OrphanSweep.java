@@ -3,7 +3,6 @@ package io.objectio.meta.service;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
-import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
@@ -71,7 +70,7 @@ final class OrphanSweep {
 
     private final long everyNanos;
     private final Door door;
-    private final Rpc rpc;
+    private final DiskCalls calls;
     private final Predicate<PgId> repairing;
     private final Predicate<DiskRow> compared;
     private final Executor threads;
@@ -87,7 +86,7 @@ final class OrphanSweep {
     OrphanSweep(Duration every, Door door, Rpc rpc, Predicate<PgId> repairing, Predicate<DiskRow> compared, Executor threads) {
         this.everyNanos = every.toNanos();
         this.door = door;
-        this.rpc = rpc;
+        this.calls = new DiskCalls(rpc, DEADLINE);
         this.repairing = repairing;
         this.compared = compared;
         this.threads = threads;
@@ -141,10 +140,8 @@ final class OrphanSweep {
         found.keySet().removeIf(disk -> wanted.test(disk.id()));
         ClusterMap map = door.map();
         for (DiskRow disk : map.disks()) {
-            Optional<String> address = map.osd(disk.osd()).map(OsdRow::address);
-            if (wanted.test(disk.id()) && !stopped() && map.readable(disk.id()) && disk.state() != DiskState.FAILED
-                    && address.isPresent()) {
-                pass(disk, address.get()).ifPresent(alarm -> found.put(disk, alarm));
+            if (wanted.test(disk.id()) && !stopped() && map.there(disk.id())) {
+                pass(disk, map).ifPresent(alarm -> found.put(disk, alarm));
             }
         }
         if (!found.keySet().equals(alarms.keySet())) {
@@ -156,8 +153,8 @@ final class OrphanSweep {
     /** unknown: how many are of blobs without row, and their bytes. */
     private record Orphans(List<Command.Orphan> some, long unknown, long unknownBytes) {}
 
-    private Optional<String> pass(DiskRow disk, String address) {
-        Optional<Orphans> counted = count(disk, address, Optional.empty());
+    private Optional<String> pass(DiskRow disk, ClusterMap map) {
+        Optional<Orphans> counted = count(disk, map, Optional.empty());
         if (counted.isEmpty() || counted.get().some().isEmpty()) {
             return Optional.empty();
         }
@@ -171,7 +168,7 @@ final class OrphanSweep {
         }
         List<Command.Orphan> some = orphans.some();
         while (!some.isEmpty() && condemn(disk, some, cap) && some.size() == MAX_REMEMBERED && !stopped()) {
-            some = count(disk, address, Optional.of(some.getLast().shard())).map(Orphans::some).orElse(List.of());
+            some = count(disk, map, Optional.of(some.getLast().shard())).map(Orphans::some).orElse(List.of());
         }
         return Optional.empty();
     }
@@ -203,17 +200,16 @@ final class OrphanSweep {
      * All of a disk, or behind a shard as many as are remembered. Empty if the disk did not say that much. Every page is compared with a state that is read after it
      * was listed.
      */
-    private Optional<Orphans> count(DiskRow disk, String address, Optional<ShardId> behind) {
+    private Optional<Orphans> count(DiskRow disk, ClusterMap map, Optional<ShardId> behind) {
         List<Command.Orphan> some = new ArrayList<>();
         long count = 0;
         long bytes = 0;
         Optional<ShardId> after = behind;
         boolean more = true;
         while (more) {
-            Message answer = rpc.call(address, new OsdRequest.ListShards(disk.id(), after, PAGE, false), DEADLINE).join();
+            Message answer = calls.ask(map, new OsdRequest.ListShards(disk.id(), after, PAGE, false)).join();
             if (!(answer instanceof OsdResponse.ShardPage(var shards, var further))) {
-                answer.payload().release();
-                log.info("inventory could not be read disk={} answer={}", disk.id(), answer);
+                log.info("inventory could not be read osd={} path={} cause=\"{}\"", disk.osd(), disk.path(), DiskCalls.why(answer));
                 return Optional.empty();
             }
             List<ShardId> listed = shards.stream().map(OsdResponse.ShardEntry::shard).toList();

@@ -2,7 +2,6 @@ package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
-import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminRequest.ControlScrubs;
 import io.objectio.protocol.admin.AdminResponse.DiskScrub;
@@ -28,12 +27,12 @@ final class ScrubAdmin {
 
     private final FreshReads reads;
     private final StateCache cache;
-    private final Rpc rpc;
+    private final DiskCalls calls;
 
     ScrubAdmin(FreshReads reads, StateCache cache, Rpc rpc) {
         this.reads = reads;
         this.cache = cache;
-        this.rpc = rpc;
+        this.calls = new DiskCalls(rpc, DEADLINE);
     }
 
     Message answer(ControlScrubs request) {
@@ -60,17 +59,8 @@ final class ScrubAdmin {
     }
 
     private CompletableFuture<DiskScrub> ask(ClusterMap map, DiskRow disk, ScrubOrder order) {
-        String address = map.osd(disk.osd()).map(OsdRow::address).orElse("");
-        return rpc.call(address, new ControlScrub(disk.id(), order), DEADLINE).handle((answer, failure) -> switch (answer) {
-            case OsdResponse.ScrubIs(var status) ->
-                new DiskScrub(disk.id(), disk.osd(), disk.path(), disk.state(), Optional.of(status), "");
-            case OsdResponse.Refused(var reason, var message) -> without(disk, message.isEmpty() ? reason.toString() : message);
-            case null -> without(disk, "the OSD at " + address + " does not answer: " + failure);
-            default -> without(disk, "the OSD at " + address + " answered " + answer.getClass().getSimpleName());
-        });
-    }
-
-    private static DiskScrub without(DiskRow disk, String problem) {
-        return new DiskScrub(disk.id(), disk.osd(), disk.path(), disk.state(), Optional.empty(), problem);
+        return calls.ask(map, new ControlScrub(disk.id(), order)).thenApply(answer -> answer instanceof OsdResponse.ScrubIs(var status)
+                ? new DiskScrub(disk.id(), disk.osd(), disk.path(), disk.state(), Optional.of(status), "")
+                : new DiskScrub(disk.id(), disk.osd(), disk.path(), disk.state(), Optional.empty(), DiskCalls.why(answer)));
     }
 }

@@ -2,7 +2,6 @@ package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskState;
-import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
@@ -46,12 +45,12 @@ final class ShardChecks {
         Found of(Expected shard) { return found.getOrDefault(shard.shard(), new Found(ShardHealth.UNREACHABLE, 0, "no answer")); }
     }
 
-    private final Rpc rpc;
+    private final DiskCalls calls;
     private final Function<List<BlobRow>, Rows> current;
 
     /** current: gives such blobs as the metadata has them now. */
     ShardChecks(Rpc rpc, Function<List<BlobRow>, Rows> current) {
-        this.rpc = rpc;
+        this.calls = new DiskCalls(rpc, DEADLINE);
         this.current = current;
     }
 
@@ -116,15 +115,11 @@ final class ShardChecks {
     }
 
     private CompletableFuture<Map<ShardId, Found>> ask(ClusterMap map, DiskId disk, List<Expected> shards) {
-        Optional<String> address = map.disk(disk).flatMap(row -> map.osd(row.osd())).map(OsdRow::address);
-        if (address.isEmpty()) {
-            return CompletableFuture.completedFuture(all(shards, "no address of disk " + disk));
-        }
         boolean failed = isFailed(map, disk);
-        return rpc.call(address.get(), new OsdRequest.VerifyShards(disk, shards.stream().map(Expected::shard).toList()), DEADLINE)
-                .handle((answer, failure) -> {
-                    if (failure != null || !(answer instanceof OsdResponse.Verified(var checks))) {
-                        return all(shards, failure != null ? String.valueOf(failure.getMessage()) : String.valueOf(answer));
+        return calls.ask(map, new OsdRequest.VerifyShards(disk, shards.stream().map(Expected::shard).toList()))
+                .thenApply(answer -> {
+                    if (!(answer instanceof OsdResponse.Verified(var checks))) {
+                        return all(shards, DiskCalls.why(answer));
                     }
                     Map<ShardId, Integer> crcs = new HashMap<>();
                     shards.forEach(shard -> crcs.put(shard.shard(), shard.crc()));

@@ -2,7 +2,6 @@ package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
-import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
@@ -21,7 +20,6 @@ import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.BlobRow;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
-import io.objectio.protocol.osd.OsdResponse.Reason;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import java.util.ArrayList;
@@ -29,10 +27,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +52,7 @@ final class Verifier {
     private final StateCache cache;
     private final RepairDesk desk;
     private final DivergedMembers diverged;
-    private final Rpc rpc;
+    private final DiskCalls calls;
     private final ShardChecks checks;
 
     Verifier(FreshReads reads, StateCache cache, RepairDesk desk, DivergedMembers diverged, Rpc rpc) {
@@ -64,7 +60,7 @@ final class Verifier {
         this.cache = cache;
         this.desk = desk;
         this.diverged = diverged;
-        this.rpc = rpc;
+        this.calls = new DiskCalls(rpc, ShardChecks.DEADLINE);
         this.checks = new ShardChecks(rpc,
                 blobs -> reads.view(reader -> new ShardChecks.Rows(cache.map(reader), reader.current(blobs))).join());
     }
@@ -207,26 +203,22 @@ final class Verifier {
             return new MetaResponse.Failed(MetaError.BAD_REQUEST, "not a cursor: " + cursor);
         }
         ClusterMap map = reads.view(cache::map).join();
-        Optional<String> address = map.disk(disk).flatMap(row -> map.osd(row.osd())).map(OsdRow::address);
         List<String> problems = new ArrayList<>();
-        if (address.isPresent()) {
-            Message answer = call(address.get(), new OsdRequest.ListShards(disk, after, INVENTORY_PAGE, false));
-            if (answer instanceof OsdResponse.ShardPage(var shards, var more)) {
-                // Nothing is deleted on a disk that FAILED: what it has is looked through when it comes back.
-                boolean kept = ShardChecks.isFailed(map, disk);
-                // Read after the listing: whatever was committed before it is known by then.
-                List<ShardId> strangers = kept ? List.of() : reads.view(reader -> strangers(reader, shards)).join();
-                strangers.stream().limit(MAX_PROBLEMS)
-                        .forEach(shard -> problems.add("shard " + shard + " on disk " + disk + ": no row names it"));
-                String next = more && !shards.isEmpty() ? "i:" + disk + ":" + shardPlace(shards.getLast().shard()) : nextDisk(map, disk);
-                return new AdminResponse.VerifiedPage(next, false, 0, 0, 0, 0, 0, 0, 0, strangers.size(), problems);
-            }
-            // A lost disk that no group uses any more has nothing to say: what rows still have on it was looked for blob by blob.
-            if (map.pgs().stream().anyMatch(group -> group.names(disk))) {
-                String where = map.disk(disk).map(row -> row.osd() + " " + row.path()).orElse("disk " + disk);
-                problems.add("inventory of " + where + " could not be read: "
-                        + (answer instanceof OsdResponse.Refused(var _, var why) ? why : answer.toString()));
-            }
+        Message answer = calls.ask(map, new OsdRequest.ListShards(disk, after, INVENTORY_PAGE, false)).join();
+        if (answer instanceof OsdResponse.ShardPage(var shards, var more)) {
+            // Nothing is deleted on a disk that FAILED: what it has is looked through when it comes back.
+            boolean kept = ShardChecks.isFailed(map, disk);
+            // Read after the listing: whatever was committed before it is known by then.
+            List<ShardId> strangers = kept ? List.of() : reads.view(reader -> strangers(reader, shards)).join();
+            strangers.stream().limit(MAX_PROBLEMS)
+                    .forEach(shard -> problems.add("shard " + shard + " on disk " + disk + ": no row names it"));
+            String next = more && !shards.isEmpty() ? "i:" + disk + ":" + shardPlace(shards.getLast().shard()) : nextDisk(map, disk);
+            return new AdminResponse.VerifiedPage(next, false, 0, 0, 0, 0, 0, 0, 0, strangers.size(), problems);
+        }
+        // A lost disk that no group uses any more has nothing to say: what rows still have on it was looked for blob by blob.
+        if (map.pgs().stream().anyMatch(group -> group.names(disk))) {
+            String where = map.disk(disk).map(row -> row.osd() + " " + row.path()).orElse("disk " + disk);
+            problems.add("inventory of " + where + " could not be read: " + DiskCalls.why(answer));
         }
         String next = nextDisk(map, disk);
         return new AdminResponse.VerifiedPage(next, false, 0, 0, 0, 0, 0, 0, 0, 0, problems);
@@ -277,13 +269,5 @@ final class Verifier {
             throw new IllegalArgumentException("not a cursor: " + cursor);
         }
         return new MetaReader.BlobCursor(PgId.of(Long.parseUnsignedLong(parts[1], 16)), blobAt(parts[2], parts[3]));
-    }
-
-    private Message call(String address, Message request) {
-        try {
-            return rpc.call(address, request, ShardChecks.DEADLINE).join();
-        } catch (CompletionException e) {
-            return new OsdResponse.Refused(Reason.DISK_AWAY, String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
-        }
     }
 }

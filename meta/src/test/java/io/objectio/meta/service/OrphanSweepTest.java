@@ -21,11 +21,13 @@ import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.ShardEntry;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
+import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -41,6 +43,7 @@ class OrphanSweepTest {
     private final StateDriver driver = new StateDriver();
     private final BucketId bucket = driver.createBucket("photos");
     private final Map<DiskId, NavigableMap<ShardId, Long>> stored = new HashMap<>();
+    private Set<DiskId> silent = Set.of();
     private boolean timeCounts = true;
     private boolean listingFails;
     private boolean repairing;
@@ -127,6 +130,18 @@ class OrphanSweepTest {
     }
 
     @Test
+    @DisplayName("R26: a disk that gives no answer does not keep the others from being swept")
+    void goesOnBehindASilentDisk() {
+        store(2, new ShardId(StateDriver.PG, driver.nextBlob(), 1), MIB);
+        driver.renewSession();
+        silent = Set.of(StateDriver.disk(1), StateDriver.disk(3));
+
+        sweep.pass(_ -> true);
+
+        assertThat(condemned(2)).hasSize(1);
+    }
+
+    @Test
     void copiesOfAGroupUnderRepairStay() {
         driver.put(bucket, "kept", 10);
         ShardId copy = store(8, new ShardId(StateDriver.PG, blobOf("kept"), 0), 10);
@@ -187,7 +202,10 @@ class OrphanSweepTest {
         return new Rpc() {
             @Override
             public CompletableFuture<Message> call(String address, Message request, Duration deadline) {
-                return CompletableFuture.completedFuture(list((OsdRequest.ListShards) request));
+                OsdRequest.ListShards list = (OsdRequest.ListShards) request;
+                return silent.contains(list.disk())
+                        ? CompletableFuture.failedFuture(new RpcException(RpcException.Code.CONNECTION_LOST, "as the test says"))
+                        : CompletableFuture.completedFuture(list(list));
             }
 
             @Override
