@@ -16,7 +16,7 @@ public record DrainPlanView(AdminResponse.DrainPlan plan) implements View {
         Map<String, String> values = new LinkedHashMap<>();
         values.put("Disks", String.join(", ", plan.disks().stream().map(AdminResponse.Disk::path).toList()) + " of " + plan.osd());
         values.put("To copy",
-                Units.count(plan.shards()) + " shards, " + Units.bytes(plan.bytes()) + "; each is read once and written once");
+                Units.counted(plan.shards(), "shard") + ", " + Units.bytes(plan.bytes()) + "; each is read once and written once");
         values.put("Groups", Units.count(plan.groups()) + " of " + Units.count(plan.groupsInAll())
                 + " change; every object can be read and written all the time");
         List<String> lines = new ArrayList<>();

@@ -18,7 +18,7 @@ public record GcStatusView(AdminResponse.GcStatus status) implements View {
         lines.add("Removal:  " + status.stopped().map(why -> "stopped: " + why).orElse("going on"));
         lines.add("Window:   " + Durations.text(Duration.ofMillis(status.windowMillis()))
                 + (status.shortOfSpace() ? ", as space is short" : ""));
-        lines.add("Garbage:  " + Units.count(status.garbage()) + " blobs"
+        lines.add("Garbage:  " + Units.counted(status.garbage(), "blob")
                 + status.oldestMillis().map(millis -> ", the oldest for " + Units.span(millis)).orElse(""));
         status.orphans().ifPresent(what -> lines.add("Orphans:  " + what));
         return lines;

@@ -43,9 +43,9 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
         Map<String, String> values = new LinkedHashMap<>();
         values.put("Running", Units.count(running()) + " of " + Units.count(disks.size()) + " disks"
                 + (waiting() > 0 ? ", " + Units.count(waiting()) + " of them waiting" : ""));
-        values.put("Checked", Units.count(sum(ScrubStatus::shardsChecked)) + " shards, " + Units.bytes(sum(ScrubStatus::bytesChecked))
+        values.put("Checked", Units.counted(sum(ScrubStatus::shardsChecked), "shard") + ", " + Units.bytes(sum(ScrubStatus::bytesChecked))
                 + " of " + Units.bytes(sum(ScrubStatus::bytesInAll)));
-        values.put("Damaged", Units.count(sum(ScrubStatus::damaged)) + " shards"
+        values.put("Damaged", Units.counted(sum(ScrubStatus::damaged), "shard")
                 + (sum(ScrubStatus::damaged) > 0 ? ", given to repair: repair status" : ""));
         values.put("Blobs", Units.count(sum(ScrubStatus::blobsChecked)) + " read whole"
                 + (sum(ScrubStatus::blobsWrong) > 0

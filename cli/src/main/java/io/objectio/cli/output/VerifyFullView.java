@@ -50,10 +50,10 @@ public record VerifyFullView(long blobs, long shards, long corrupt, long missing
         Map<String, String> values = new LinkedHashMap<>();
         values.put("Blobs", Units.count(blobs) + " checked, " + Units.count(unrecoverable) + " with too few intact shards");
         values.put("Shards", Units.count(shards) + " checked");
-        values.put("Corrupt", Units.count(corrupt) + " shards");
-        values.put("Missing", Units.count(missing) + " shards");
-        values.put("Unreachable", Units.count(unreachable) + " shards");
-        values.put("Unnamed", Units.count(unreferenced) + " shards on disks that no metadata names");
+        values.put("Corrupt", Units.counted(corrupt, "shard"));
+        values.put("Missing", Units.counted(missing, "shard"));
+        values.put("Unreachable", Units.counted(unreachable, "shard"));
+        values.put("Unnamed", Units.counted(unreferenced, "shard") + " on disks that no metadata names");
         values.put("Took", Units.span(millis));
         Tone tone = exitCode() == ExitCode.OK ? Tone.GOOD : exitCode() == ExitCode.DATA_AT_RISK ? Tone.BAD : Tone.WARN;
         values.put("Result", colour ? tone.paint(result()) : result());

@@ -18,7 +18,7 @@ public record RemovalConfig(Duration window, boolean testMode) {
 
     public RemovalConfig {
         if (window.isNegative() || (window.compareTo(FLOOR) < 0 && !testMode)) {
-            throw new IllegalArgumentException("[gc] window = " + (window.isNegative() ? window.toString() : Durations.text(window))
+            throw new IllegalArgumentException("a gc window of " + (window.isNegative() ? window.toString() : Durations.text(window))
                     + " is below its floor of " + Durations.text(FLOOR) + ": readers would lose what they are reading");
         }
     }
