@@ -55,6 +55,19 @@ final class RememberingLoad {
     private final Map<String, Set<Optional<Content>>> possible = new ConcurrentHashMap<>();
     private final AtomicInteger acknowledged = new AtomicInteger();
     private final AtomicInteger versions = new AtomicInteger();
+    private final int keysOfAWriter;
+
+    RememberingLoad() { this(Integer.MAX_VALUE); }
+
+    /** A writer that has used so many keys only overwrites them, so the store stops growing. */
+    RememberingLoad(int keysOfAWriter) {
+        this.keysOfAWriter = keysOfAWriter;
+    }
+
+    /** One that was ever written, or that is not there. */
+    String anyKey(Random random) {
+        return possible.keySet().stream().skip(random.nextInt(keys() + 1)).findFirst().orElse("none");
+    }
 
     int acknowledged() { return acknowledged.get(); }
 
@@ -159,9 +172,7 @@ final class RememberingLoad {
         void step() {
             int dice = random.nextInt(100);
             if (dice < 50 || own.isEmpty()) {
-                String key = name + "/" + versions.incrementAndGet();
-                own.add(key);
-                put(key);
+                put(nextKey());
             } else if (dice < 68) {
                 put(anyOwn());
             } else if (dice < 82) {
@@ -173,6 +184,14 @@ final class RememberingLoad {
             } else {
                 uploadInParts(anyOwn());
             }
+        }
+
+        private String nextKey() {
+            if (own.size() >= keysOfAWriter) {
+                return anyOwn();
+            }
+            own.add(name + "/" + versions.incrementAndGet());
+            return own.getLast();
         }
 
         private String anyOwn() { return own.get(random.nextInt(own.size())); }
@@ -205,8 +224,10 @@ final class RememberingLoad {
             if (content.isEmpty()) {
                 return;
             }
-            String to = name + "/" + versions.incrementAndGet();
-            own.add(to);
+            String to = nextKey();
+            if (to.equals(from)) {
+                return;
+            }
             doing(Map.of(to, content), () -> client.copyObject(
                     request -> request.sourceBucket(BUCKET).sourceKey(from).destinationBucket(BUCKET).destinationKey(to)));
             if (random.nextBoolean()) {
