@@ -74,7 +74,9 @@ public final class PgChooser {
         }
         for (int i = 0; i < classes.size(); i++) {
             if (!classes.get(i).isEmpty()) {
-                Choice taken = i == WELL && blobBytes <= GroupRun.MAX_BLOB_BYTES ? inRun(classes.get(i)) : lessLoaded(classes.get(i));
+                Choice taken = i == WELL && blobBytes <= GroupRun.MAX_BLOB_BYTES
+                        ? inRun(classes.get(i), blobBytes)
+                        : lessLoaded(classes.get(i));
                 Choice served = i < ONE_AWAY ? taken : withStandIns(taken, map, health);
                 if (i == READ_ONLY && served.standIns().isEmpty()) {
                     return Optional.empty();
@@ -153,15 +155,15 @@ public final class PgChooser {
         return used.size() < pg.scheme().ackShards() ? choice : new Choice(pg, absent, standIns);
     }
 
-    private Choice inRun(List<Choice> candidates) {
-        Optional<PgId> same = run.next().filter(pg -> counter(pg).get() < RUN_LOAD);
+    private Choice inRun(List<Choice> candidates, long blobBytes) {
+        Optional<PgId> same = run.next(blobBytes).filter(pg -> counter(pg).get() < RUN_LOAD);
         for (Choice candidate : candidates) {
             if (same.isPresent() && candidate.pg().id().equals(same.get())) {
                 return candidate;
             }
         }
         Choice first = lessLoaded(candidates);
-        run.begin(first.pg().id());
+        run.begin(first.pg().id(), blobBytes);
         return first;
     }
 

@@ -51,6 +51,14 @@ class PgChooserTest {
     }
 
     @Test
+    void runOfLongerBlobsEndsAtSixteenMiB() {
+        List<PgId> _ = written(5000, SMALL);
+
+        assertThat(changes(written(800, 2 << 20))).isBetween(70L, 100L);
+        assertThat(changes(written(100, 4 << 20))).as("their shards are files").isGreaterThan(70);
+    }
+
+    @Test
     void runEndsWhenADiskOfItsGroupIsSlow() {
         DiskId slow = EIGHT.pg(written(5000, SMALL).getLast()).orElseThrow().slots().getFirst().current();
         health.slowToWrite.add(slow);

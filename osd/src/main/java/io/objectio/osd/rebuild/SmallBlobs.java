@@ -2,7 +2,6 @@ package io.objectio.osd.rebuild;
 
 import io.objectio.codec.ErasureCodec;
 import io.objectio.common.buffer.BufferRegion;
-import io.objectio.common.checksum.Crc;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.store.DiskStore;
@@ -35,8 +34,6 @@ import java.util.stream.Collectors;
  * how much was read in vain. So nothing is decided here but "it is done". One thread of its own, which waits here.
  */
 final class SmallBlobs {
-    /** A granule: small enough that calls cost more than bytes. */
-    private static final int MAX_SHARD_BYTES = Crc.GRANULE_BYTES;
     /** With the portion that gets there about 2 MiB, as a large shard's file: clients' reads wait behind a sync, and with 4 MiB these were their slowest. */
     private static final int SYNC_FROM_BYTES = 3 << 19;
 
@@ -57,7 +54,7 @@ final class SmallBlobs {
     }
 
     static boolean fits(DiskStore store, RebuildBlob blob, long shardLength) {
-        return blob.targets().getFirst().disk().equals(store.identity().disk()) && shardLength <= MAX_SHARD_BYTES;
+        return blob.targets().getFirst().disk().equals(store.identity().disk()) && shardLength < DiskStore.LARGE_SHARD_BYTES;
     }
 
     /** Memory for the shards of all their targets. */

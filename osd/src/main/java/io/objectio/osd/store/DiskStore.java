@@ -6,6 +6,7 @@ import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.segment.LogCursor;
 import io.objectio.osd.segment.LogStretch;
 import io.objectio.protocol.meta.DiskPace;
+import io.objectio.protocol.osd.OsdRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface DiskStore extends AutoCloseable {
     /** Shards below this are given whole or gathered in memory, and lie in the log; longer ones are files. */
-    int LARGE_SHARD_BYTES = 1 << 20;
+    int LARGE_SHARD_BYTES = OsdRequest.LARGE_SHARD_BYTES;
 
     /** The most that one read returns, a frame's worth. */
     int MAX_READ_BYTES = 2 << 20;

@@ -125,6 +125,26 @@ class SmallBlobsTest {
     }
 
     @Test
+    @DisplayName("S10: shards of any length that lies in the log are made together, for this disk and another")
+    void makesAllThatLieInTheLogTogether() throws Exception {
+        List<Blob> blobs = new ArrayList<>();
+        for (int length : new int[]{1, 262_145, 1 << 20, (1 << 20) + 1, 4096, 2_500_000, (4 << 20) - 256, (4 << 20) - 256}) {
+            blobs.add(cluster.stored(blobs.size(), length, 1, 4));
+        }
+
+        List<RebuildResult> results = results(
+                blobs.stream().map(blob -> cluster.wanted(blob, List.of(0, 2, 3, 5), cluster.at(1, 6), cluster.at(4, 7))).toList());
+
+        for (int i = 0; i < blobs.size(); i++) {
+            assertThat(results.get(i).bytesRead()).isEqualTo(4L * blobs.get(i).shardLength());
+            cluster.assertHolds(6, blobs.get(i), 1);
+            cluster.assertHolds(7, blobs.get(i), 4);
+        }
+        assertThat(alone).hasValue(0);
+        assertThat(together).hasValue(3 * 4);
+    }
+
+    @Test
     @DisplayName("one of two disks that takes nothing does not stop the other")
     void placesOneWhereTheOtherDiskFails() throws Exception {
         List<Blob> blobs = List.of(cluster.stored(1, LENGTH, 1, 4), cluster.stored(2, LENGTH, 1, 4));

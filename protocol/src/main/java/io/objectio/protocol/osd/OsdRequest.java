@@ -189,6 +189,9 @@ public sealed interface OsdRequest extends Message {
 
     int MAX_READ_SHARDS = 64;
 
+    /** Shards below this are small: they lie in their disk's log in the order of their coming, and {@link ReadShards} gives them. */
+    int LARGE_SHARD_BYTES = 1 << 20;
+
     int MAX_REBUILD_BLOBS = 256;
     long MAX_REBUILD_BYTES = 64L << 20;
 }

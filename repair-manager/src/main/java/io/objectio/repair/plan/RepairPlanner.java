@@ -1,6 +1,5 @@
 package io.objectio.repair.plan;
 
-import io.objectio.common.checksum.Crc;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -14,6 +13,7 @@ import io.objectio.common.placement.TargetPlanner;
 import io.objectio.protocol.meta.MetaResponse.Elsewhere;
 import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
+import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.RebuildBlob.Place;
 import io.objectio.repair.plan.BlobPlan.Purpose;
 import io.objectio.repair.plan.BlobPlan.Stuck;
@@ -101,7 +101,7 @@ public final class RepairPlanner {
     }
 
     private int firstSource(RepairBlob blob) {
-        boolean small = blob.row().length() <= (long) group.scheme().k() * Crc.GRANULE_BYTES;
+        boolean small = blob.row().length() < (long) group.scheme().k() * OsdRequest.LARGE_SHARD_BYTES;
         return Math.floorMod(blob.row().blob().counter() / (small ? SAME_SOURCES : 1), group.slots().size());
     }
 

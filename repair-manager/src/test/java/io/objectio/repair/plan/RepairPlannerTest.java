@@ -39,6 +39,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Eight disks on four OSDs and hosts of two; the group is on disks 1 to 6. */
 class RepairPlannerTest {
@@ -83,6 +85,15 @@ class RepairPlannerTest {
     }
 
     private static List<Integer> sources(BlobPlan plan) { return plan.sources().stream().map(Place::index).toList(); }
+
+    @ParameterizedTest
+    @CsvSource({"4096, 1", "4000000, 1", "4194304, 6"})
+    void neighboursInTheLogsShareTheirSourcesAndFilesTakeTurns(long length, int orders) {
+        assertThat(IntStream.range(0, 12)
+                .mapToObj(
+                        i -> new RepairBlob(new BlobRow(PG, Epoch.of(1, 4), id(i), length, 1, CrcList.of(1, 2, 3, 4, 5, 6), List.of()), 1))
+                .map(blob -> sources(planner().plan(blob, Set.of(), true))).distinct()).hasSize(orders);
+    }
 
     @Test
     void planDoesNotDependOnWhatWasPlannedBefore() {
