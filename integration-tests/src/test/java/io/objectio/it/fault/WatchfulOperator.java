@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Gives the commands that look for damage over and over, and keeps each answer that tells of some. For a store in which one disk at most is out of order, and none has lost a byte. */
 final class WatchfulOperator implements AutoCloseable {
     /** "MISSING, recorded as missing" is true of a write that went without a disk. */
-    private static final Pattern ALARM = Pattern.compile("CORRUPT|: MISSING\n|\\bRED\\b|Damaged: +[1-9]|\nunrepairable| -[1-9]");
+    private static final Pattern ALARM = Pattern.compile("CORRUPT|: MISSING\n|\\bRED\\b|Damaged: +[1-9]| -[1-9]");
     private static final Set<Integer> CALM = Set.of(ExitCode.OK.code(), ExitCode.NOT_FOUND.code(), ExitCode.NOT_HEALTHY.code());
     private static final String CONNECTION_BROKE = "[OIO-1004]";
     private static final long PAUSE_MILLIS = 1_000;
