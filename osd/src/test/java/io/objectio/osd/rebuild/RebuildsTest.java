@@ -150,7 +150,7 @@ class RebuildsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {4096, LARGE})
+    @ValueSource(ints = {4096, (1 << 20) + 1, 3 << 20, LARGE})
     @DisplayName("D20: a corrupt shard under the same id is replaced in place, here and at another OSD")
     void replacesADamagedShardInPlace(int length) throws Exception {
         Blob blob = cluster.stored(1, length);

@@ -80,7 +80,7 @@ class SmallBlobsSyncTest {
     }
 
     @ParameterizedTest(name = "{0} blobs of {1} KiB")
-    @CsvSource({"32, 256", "128, 64"})
+    @CsvSource({"32, 256", "128, 64", "5, 3000"})
     @DisplayName("R21: wherever the power is cut, each shard that was answered as placed is there, and the same request makes the others")
     void keepsWhatItAnsweredAfterACutBetweenSyncs(int count, int kiB) throws Exception {
         store(count, kiB << 10);
