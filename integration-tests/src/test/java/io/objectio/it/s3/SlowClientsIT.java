@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -95,9 +96,10 @@ class SlowClientsIT {
         private final InputStream bytes = new ByteArrayInputStream(LARGE);
         private final CountDownLatch paused;
         private final CountDownLatch goOn;
-        private int first = 64 << 10;
+        private int first;
 
-        PausingStream(CountDownLatch paused, CountDownLatch goOn) {
+        PausingStream(int first, CountDownLatch paused, CountDownLatch goOn) {
+            this.first = first;
             this.paused = paused;
             this.goOn = goOn;
         }
@@ -124,8 +126,10 @@ class SlowClientsIT {
         }
     }
 
-    @Test
-    void pausedUploadsStopNoOthers() throws Exception {
+    /** In the first stripe; and behind it, when OSDs have a part of shards that they write whole. */
+    @ParameterizedTest(name = "after {0} of {1} KiB")
+    @CsvSource({"64, 1024", "1088, 2048"})
+    void pausedUploadsStopNoOthers(int sent, int length) throws Exception {
         CountDownLatch paused = new CountDownLatch(64);
         CountDownLatch goOn = new CountDownLatch(1);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -133,7 +137,7 @@ class SlowClientsIT {
             for (int i = 0; i < 70; i++) {
                 String key = "paused" + i;
                 uploads.add(threads.submit(() -> client.putObject(request -> request.bucket("slow").key(key),
-                        RequestBody.fromInputStream(new PausingStream(paused, goOn), 1 << 20))));
+                        RequestBody.fromInputStream(new PausingStream(sent << 10, paused, goOn), length << 10))));
             }
             try {
                 assertThat(paused.await(30, TimeUnit.SECONDS)).isTrue();
@@ -146,5 +150,9 @@ class SlowClientsIT {
             }
         }
         assertThat(open("other").readAllBytes()).isEqualTo(LARGE);
+        for (int i = 0; i < 70; i++) {
+            assertThat(Arrays.mismatch(open("paused" + i).readAllBytes(), LARGE)).isEqualTo(length << 10);
+        }
+        assertThat(store.text()).doesNotContain("request not served");
     }
 }

@@ -40,6 +40,7 @@ public interface DiskStore extends AutoCloseable {
     /**
      * The same for several rebuilt ones, which share a sync; one result for each, in the order given. Reads in the background make room for them. The granules'
      * CRCs must be what the caller has just summed of these very bytes: they are compared with the shard's CRC, and the bytes are not read again.
+     * Beside clients of a device that seeks, the caller waits here for its turn.
      */
     List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts);
 

@@ -58,6 +58,7 @@ public final class DiskStoreOpener {
     private final Ticker ticker;
     private final RandomSource random;
     private final ReadMemory memory;
+    private final GatherMemory gathered = new GatherMemory();
     private final SpaceLedger ledger;
     private final SyncProbe syncs;
     private final ProcessorShare processors;
@@ -186,7 +187,7 @@ public final class DiskStoreOpener {
             ReplayStatus status = new ReplayStatus(replay.recordsReplayed(), replay.tornBytesCut(), replay.damage(),
                     fresh && replay.recordsReplayed() > 0,
                     CloseNote.matches(new DiskNotes(io, root), current.mountCount(), shardLog));
-            StoreParts parts = new StoreParts(timed, layout, superblock, index, shardLog, health, ticker, space, memory,
+            StoreParts parts = new StoreParts(timed, layout, superblock, index, shardLog, health, ticker, space, memory, gathered,
                     new ErrorLog(current.disk().toString()),
                     new WorkPool("read-" + name, config.readThreads(), config.maxQueuedReads(), ticker),
                     WorkPool.background("back-" + name, BACKGROUND_READS, config.maxQueuedReads(), ticker),

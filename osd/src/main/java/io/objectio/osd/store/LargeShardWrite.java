@@ -13,10 +13,12 @@ import io.objectio.osd.segment.LogEntry;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,11 +27,14 @@ import org.slf4j.LoggerFactory;
  * A shard of 1 MiB or more: a file that is written as the cells come. At the end the file is synced, then its directory, and then the shard
  * begins to exist by a record in the log. Until that record is durable the file is nothing, and {@link LargeFiles} removes it after the next start.
  *
+ * <p>A smaller one that found no memory is spilled: its file is not synced, but read back for the log and removed (decision 0036).
+ *
  * <p>Steps run one after another on the disk's file threads; the chain's tail is the last step's result, and a bad one runs through to the end.
  */
 final class LargeShardWrite implements ShardWrite {
     /** What a write needs of its store. */
     record Surroundings(DiskIo io, DiskLayout layout, LargeDirectories directories, DiskHealth health, Semaphore cells,
+            SpilledShards spilled,
             Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog) {}
 
     /** How a cell gets into the file. */
@@ -79,6 +84,8 @@ final class LargeShardWrite implements ShardWrite {
     public ShardHead head() { return head; }
 
     private ShardId shard() { return head.shard(); }
+
+    private boolean spills() { return head.length() < DiskStore.LARGE_SHARD_BYTES; }
 
     @Override
     public synchronized CompletableFuture<WriteResult> append(CrcList granuleCrcs, Payload cell) {
@@ -172,10 +179,10 @@ final class LargeShardWrite implements ShardWrite {
         try {
             if (file.isEmpty()) {
                 store.directories().make(shard());
-                DiskFile opened = store.io().open(path, DiskIo.Mode.CREATE_LARGE);
+                DiskFile opened = store.io().open(path, spills() ? DiskIo.Mode.CREATE_NEW : DiskIo.Mode.CREATE_LARGE);
                 file = Optional.of(opened);
                 // in one run of blocks, though other files grow beside it
-                boolean _ = opened.reserve(head.length());
+                boolean _ = !spills() && opened.reserve(head.length());
             }
             synced = writer.write(file.get(), cell.bytes(), offset);
             return new WriteResult.Taken(shard(), offset + cell.length());
@@ -191,7 +198,26 @@ final class LargeShardWrite implements ShardWrite {
                 : new WriteResult.Unavailable(shard(), store.health().state(), String.valueOf(e.getMessage()));
     }
 
+    private CompletableFuture<WriteResult> moveToLog(int shardCrc, ShardHead sealed) {
+        try {
+            Payload whole = store.spilled().read(path, file.orElseThrow(), (int) head.length(), shardCrc);
+            return store.appendToLog()
+                    .apply(new LogEntry.Put(shard(), head.scheme(), sealed.manifest(), check.crcs(), shardCrc, List.of(whole)))
+                    .thenComposeAsync(this::discard, pool::execute);
+        } catch (DiskIoException e) {
+            return discard(failed(e));
+        } catch (TimeoutException e) {
+            return discard(new WriteResult.Busy(shard(), String.valueOf(e.getMessage())));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return discard(new WriteResult.Abandoned(shard()));
+        }
+    }
+
     private CompletableFuture<WriteResult> complete(int shardCrc, ShardHead sealed) {
+        if (spills()) {
+            return moveToLog(shardCrc, sealed);
+        }
         try {
             DiskFile whole = file.orElseThrow();
             if (!synced) {
@@ -220,7 +246,7 @@ final class LargeShardWrite implements ShardWrite {
                 }, pool::execute);
     }
 
-    /** Ends without a shard. */
+    /** Ends without the file. */
     private CompletableFuture<WriteResult> discard(WriteResult result) {
         boolean made = file.isPresent();
         try {

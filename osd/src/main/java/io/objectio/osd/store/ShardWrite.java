@@ -16,7 +16,7 @@ public interface ShardWrite {
      * Appends the next cell, whose first byte is at a multiple of 64 KiB; only the last cell may end off one.
      *
      * @param granuleCrcs one per 64 KiB of this cell, compared before anything is stored
-     * @param cell        taken over
+     * @param cell        taken over, and released without waiting for the next one
      * @return empty-handed {@link WriteResult.Taken} when the cell is off the caller's hands (not yet durable), or why not
      */
     CompletableFuture<WriteResult> append(CrcList granuleCrcs, Payload cell);

@@ -1,9 +1,11 @@
 package io.objectio.osd.store;
 
+import io.objectio.common.buffer.Payload;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.segment.LogEntry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +30,7 @@ final class ShardWrites {
         this.fileNumbers = new AtomicLong(firstFileNumber);
         this.largeSurroundings = new LargeShardWrite.Surroundings(parts.io(), parts.layout(),
                 new LargeDirectories(parts.io(), parts.layout()),
-                parts.health(), new Semaphore(config.maxQueuedCells()), commits::commit);
+                parts.health(), new Semaphore(config.maxQueuedCells()), new SpilledShards(), commits::commit);
     }
 
     long served() { return commits.served(); }
@@ -56,7 +58,9 @@ final class ShardWrites {
                 good.add(entry(put));
             }
         }
-        Iterator<CompletableFuture<WriteResult>> results = commitInBackground(good).iterator();
+        Iterator<CompletableFuture<WriteResult>> results = good.isEmpty()
+                ? Collections.emptyIterator()
+                : parts.way().withArm(() -> commitInBackground(good)).iterator();
         return refusals.stream().map(refusal -> refusal.map(CompletableFuture::completedFuture).orElseGet(results::next)).toList();
     }
 
@@ -98,20 +102,21 @@ final class ShardWrites {
         if (refused.isPresent()) {
             return new WriteOpening.Refused(refused.get());
         }
-        boolean large = head.length() >= DiskStore.LARGE_SHARD_BYTES;
-        if (large && !parts.space().promise(head.length())) {
+        Optional<Payload> room = head.length() < DiskStore.LARGE_SHARD_BYTES
+                ? parts.gathered().take((int) head.length())
+                : Optional.empty();
+        if (room.isEmpty() && !parts.space().promise(head.length())) {
             return new WriteOpening.Refused(new WriteResult.Full(head.shard(), parts.space().space().freeBytes(), head.length()));
         }
         if (!openWrites.enter()) {
-            if (large) {
-                parts.space().giveBack(head.length());
-            }
+            room.ifPresentOrElse(Payload::release, () -> parts.space().giveBack(head.length()));
             return new WriteOpening.Refused(new WriteResult.Busy(head.shard(), openWrites.count() + " writes are open"));
         }
         CellCheck check = background ? CellCheck.ofRebuilt(head) : CellCheck.of(head);
-        ShardWrite write = large
+        ShardWrite write = room.isEmpty()
                 ? openLarge(owner, check, background)
-                : new SmallShardWrite(check, background ? whole -> commitInBackground(List.of(whole)).getFirst() : commits::commit,
+                : new SmallShardWrite(check, room.get(),
+                        background ? whole -> commitInBackground(List.of(whole)).getFirst() : commits::commit,
                         ended -> openWrites.leave(owner, ended));
         openWrites.add(owner, write);
         return new WriteOpening.Opened(write);

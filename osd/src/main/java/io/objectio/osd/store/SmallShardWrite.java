@@ -4,25 +4,30 @@ import io.objectio.common.buffer.Bytes;
 import io.objectio.common.buffer.Payload;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.osd.segment.LogEntry;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A shard below 1 MiB whose cells are kept until the last one came, and then go to the log as one record. */
+/**
+ * A shard below 1 MiB whose cells are copied together, and go to the log as one record after the last one. No cell is kept: inside one process it is the
+ * sender's memory, which it needs for the next one.
+ */
 final class SmallShardWrite implements ShardWrite {
     private final ShardHead head;
     private final CellCheck check;
     private final Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog;
     private final Consumer<ShardWrite> onEnd;
-    private final List<Payload> cells = new ArrayList<>();
+    private final Payload whole;
     private Optional<WriteResult> ended = Optional.empty();
 
-    SmallShardWrite(CellCheck check, Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog, Consumer<ShardWrite> onEnd) {
+    /** whole: room for the shard, taken over. */
+    SmallShardWrite(CellCheck check, Payload whole, Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog,
+            Consumer<ShardWrite> onEnd) {
         this.head = check.head();
         this.check = check;
+        this.whole = whole;
         this.appendToLog = appendToLog;
         this.onEnd = onEnd;
     }
@@ -32,16 +37,13 @@ final class SmallShardWrite implements ShardWrite {
 
     @Override
     public synchronized CompletableFuture<WriteResult> append(CrcList granuleCrcs, Payload cell) {
-        if (ended.isEmpty()) {
-            Optional<WriteResult> bad = check.accept(granuleCrcs, cell.bytes());
-            if (bad.isEmpty()) {
-                cells.add(cell);
-                return CompletableFuture.completedFuture(new WriteResult.Taken(head.shard(), check.received()));
+        try (cell) {
+            if (ended.isEmpty()) {
+                int offset = (int) check.received();
+                check.accept(granuleCrcs, cell.bytes()).ifPresentOrElse(this::end, () -> whole.bytes().position(offset).put(cell.bytes()));
             }
-            end(bad.get());
         }
-        cell.release();
-        return CompletableFuture.completedFuture(ended.orElseThrow());
+        return CompletableFuture.completedFuture(ended.orElseGet(() -> new WriteResult.Taken(head.shard(), check.received())));
     }
 
     @Override
@@ -50,10 +52,10 @@ final class SmallShardWrite implements ShardWrite {
         if (ended.isEmpty()) {
             Optional<WriteResult> bad = check.complete(shardCrc);
             if (bad.isEmpty()) {
-                List<Payload> whole = List.copyOf(cells);
-                cells.clear();
+                whole.retain();
                 end(new WriteResult.Abandoned(head.shard()));
-                return appendToLog.apply(new LogEntry.Put(head.shard(), head.scheme(), sealed.manifest(), check.crcs(), shardCrc, whole));
+                return appendToLog
+                        .apply(new LogEntry.Put(head.shard(), head.scheme(), sealed.manifest(), check.crcs(), shardCrc, List.of(whole)));
             }
             end(bad.get());
         }
@@ -69,8 +71,7 @@ final class SmallShardWrite implements ShardWrite {
 
     private void end(WriteResult result) {
         ended = Optional.of(result);
-        cells.forEach(Payload::release);
-        cells.clear();
+        whole.release();
         onEnd.accept(this);
     }
 }

@@ -72,6 +72,22 @@ class DiskThatSeeksTest extends FaultyStoreFixture {
     }
 
     @Test
+    void rebuiltShardsWaitForTheArmToo() throws Exception {
+        release(store.read(Shards.id(1), 0, 3000));
+        Runnable endIt = beginALongRead();
+        CompletableFuture<WriteResult> written = CompletableFuture.supplyAsync(
+                () -> store.putAllInBackground(List.of(Shards.put(Shards.id(2), Shards.bytes(2, 3000)))).getFirst().join(),
+                Thread.ofPlatform().name("rebuild-" + root.getFileName() + "-0")::start);
+        try {
+            await().until(() -> waitingForRoom(root) == 1);
+            assertThat(written).isNotDone();
+        } finally {
+            endIt.run();
+        }
+        assertThat(get(written)).isInstanceOf(WriteResult.Stored.class);
+    }
+
+    @Test
     void takesSeveralWhereOnlyRepairWrites() throws Exception {
         get(putLarge(store.openShardWriteInBackground("rebuild", Shards.head(Shards.id(2), LARGE)), 2));
         Runnable endIt = beginALongRead();

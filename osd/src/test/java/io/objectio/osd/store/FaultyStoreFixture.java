@@ -32,8 +32,11 @@ abstract class FaultyStoreFixture {
     static final DiskStoreConfig CONFIG = new DiskStoreConfig(LOG, 2, 64, 2, 64, 16, 5, 8L << 30, FailureLimits.DEFAULT, 1000,
             64 << 20,
             Duration.ofMinutes(5), 10, 1L << 40, 4);
+    /** For the longest records, and many open writes. */
+    static final DiskStoreConfig ROOMY = DiskStoreConfig.DEFAULT
+            .withLog(new LogConfig(2 << 20, 2 << 20, 1 << 20, 64, 200, 64 << 20, Duration.ofMillis(1), 3));
     static final int LARGE = 1_200_000;
-    private static final int CELL = 256 << 10;
+    static final int CELL = 256 << 10;
     private static final AtomicLong DISKS = new AtomicLong();
 
     /** The threads of a disk are named after its folder, and other tests run in this process at the same time. */
