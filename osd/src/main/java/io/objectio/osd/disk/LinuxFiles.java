@@ -18,6 +18,7 @@ final class LinuxFiles {
     private static final int O_WRONLY = 1;
     private static final int O_CLOEXEC = 0x80000;
     private static final int RWF_NOWAIT = 8;
+    private static final int POSIX_FADV_WILLNEED = 3;
     private static final int F_OFD_SETLK = 37;
     private static final short F_WRLCK = 1;
     private static final short F_UNLCK = 2;
@@ -33,6 +34,7 @@ final class LinuxFiles {
     private final MethodHandle open = function("open", INT, ValueLayout.ADDRESS, INT);
     private final MethodHandle preadv2 = function("preadv2", LONG, INT, ValueLayout.ADDRESS, INT, LONG, INT);
     private final MethodHandle fallocate = function("fallocate", INT, INT, INT, LONG, LONG);
+    private final MethodHandle fadvise = function("posix_fadvise", INT, INT, LONG, LONG, INT);
     private final MethodHandle close = function("close", INT, INT);
     private final MethodHandle fcntl = function("fcntl", FunctionDescriptor.of(INT, INT, INT, ValueLayout.ADDRESS),
             Linker.Option.firstVariadicArg(2));
@@ -64,6 +66,14 @@ final class LinuxFiles {
             return (long) preadv2.invokeExact(descriptor, vector, 1, offset, RWF_NOWAIT);
         } catch (Throwable e) {
             throw new IllegalStateException("preadv2(2) cannot be called", e);
+        }
+    }
+
+    void willNeed(int descriptor, long offset, long length) {
+        try {
+            int _ = (int) fadvise.invokeExact(descriptor, offset, length, POSIX_FADV_WILLNEED);
+        } catch (Throwable e) {
+            throw new IllegalStateException("posix_fadvise(2) cannot be called", e);
         }
     }
 

@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** Linux' preadv2 with RWF_NOWAIT, which Java has no word for. Where the system or the file system has it not, nothing is ever there at once. */
 final class PageCacheFile implements CachedFile {
+    /** Linux drops what is asked beyond the device's longest request, and joins neighbours again. */
+    private static final int FETCH_BYTES = 256 << 10;
+
     private final LinuxFiles calls;
     private final int descriptor;
 
@@ -34,6 +37,13 @@ final class PageCacheFile implements CachedFile {
             total += count;
         }
         return true;
+    }
+
+    @Override
+    public void fetch(long from, long to) {
+        for (long at = from; at < to; at += FETCH_BYTES) {
+            calls.willNeed(descriptor, at, Math.min(FETCH_BYTES, to - at));
+        }
     }
 
     @Override

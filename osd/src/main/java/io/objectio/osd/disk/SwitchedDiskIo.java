@@ -74,6 +74,9 @@ public final class SwitchedDiskIo extends ForwardingDiskIo {
             public boolean read(ByteBuffer target, long offset) { return armed.isEmpty() && file.read(target, offset); }
 
             @Override
+            public void fetch(long from, long to) { file.fetch(from, to); }
+
+            @Override
             public void close() { file.close(); }
         });
     }

@@ -10,7 +10,7 @@ import java.util.Map;
  */
 final class PiecesRead {
     /** A cell. A shard has 64 of them at most, as a blob has 64 MiB; pieces of a longer one would share their marks. */
-    private static final int PIECE_BYTES = 256 << 10;
+    static final int PIECE_BYTES = 256 << 10;
 
     private final Map<IndexEntry, Long> marks;
 
@@ -30,5 +30,15 @@ final class PiecesRead {
         long before = marks.getOrDefault(entry, 0L);
         marks.put(entry, before | mark);
         return (before & mark) == 0;
+    }
+
+    /** Where the pieces begin that were read in a row up to the one at this offset. */
+    synchronized long rowFrom(IndexEntry entry, long offset) {
+        long read = marks.getOrDefault(entry, 0L);
+        long from = offset;
+        while (from >= PIECE_BYTES && (read & 1L << (from / PIECE_BYTES - 1)) != 0) {
+            from -= PIECE_BYTES;
+        }
+        return from;
     }
 }

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0018, 0033).
@@ -39,10 +41,13 @@ final class RightOfWay {
     /** A device takes longer to write and flush a byte than to read it. */
     private static final long WRITE_WEIGHT = 2;
 
+    private static final Logger log = LoggerFactory.getLogger(RightOfWay.class);
+
     interface Work<T, E extends Exception> {
         T get() throws E;
     }
 
+    private final String disk;
     private final Ticker ticker;
     private final LongSupplier processorsRest;
     private final LongConsumer pause;
@@ -50,16 +55,19 @@ final class RightOfWay {
     /** Of a device that seeks: a room for one. */
     private final RepairRoom arm;
     private final SeekDetector device;
+    private final ReadAheadChoice ahead;
     private final AtomicInteger clientsReading = new AtomicInteger();
     private final AtomicInteger callsOfRepair = new AtomicInteger();
     private volatile long clientAt;
 
     /** disk: one on the device, for the log; processorsRest: as {@link ProcessorShare#restNanos}; pause: holds its thread for about so many nanoseconds. */
     RightOfWay(String disk, Ticker ticker, LongSupplier processorsRest, LongConsumer pause) {
+        this.disk = disk;
         this.ticker = ticker;
         this.room = new RepairRoom(ticker, ROOM_BYTES, ROOM_TURN);
         this.arm = new RepairRoom(ticker, 1, ARM_TURN);
-        this.device = new SeekDetector(disk, ticker.nanos());
+        this.device = new SeekDetector(ticker.nanos());
+        this.ahead = new ReadAheadChoice(ticker);
         this.processorsRest = processorsRest;
         this.pause = pause;
         this.clientAt = ticker.nanos() - CLIENTS_NANOS;
@@ -82,6 +90,8 @@ final class RightOfWay {
     }
 
     boolean seeks() { return device.seeks(); }
+
+    ReadAheadChoice ahead() { return ahead; }
 
     /** Runs all that one call of repair does at the disk, on this thread: index, head and directory take seeks as the bytes do. */
     <T, E extends Exception> T withArm(Work<T, E> work) throws E {
@@ -122,7 +132,12 @@ final class RightOfWay {
     private <T, E extends Exception> T timed(long bytes, int requests, Work<T, E> work) throws E {
         long began = ticker.nanos();
         T result = work.get();
-        device.ended(began, ticker.nanos(), bytes, requests);
+        if (device.ended(began, ticker.nanos(), bytes, requests)) {
+            log.info("repair's requests beside clients go {} disk={}", seeks() ? "one at a time" : "several at a time", disk);
+        }
+        if (seeks()) {
+            ahead.deviceSeeks();
+        }
         return result;
     }
 

@@ -25,7 +25,7 @@ import java.util.function.Function;
 /**
  * Reads shards and checks them. No byte leaves as intact before the CRC of its granule was found right.
  *
- * <p>A small shard costs one read of the disk: the index knows place and lengths, and head and data lie together. A large one costs one of its
+ * <p>A small shard of one cell costs one read of the disk: the index knows place and lengths, and head and data lie together. A large one costs one of its
  * file, and one of the head in the log the first time. Called on the disk's read threads.
  */
 final class ShardReader {
@@ -58,6 +58,7 @@ final class ShardReader {
     private final BooleanSupplier present;
     private final Map<IndexEntry, SegmentReader.Head> heads;
     private final PiecesRead pieces;
+    private final ReadAhead ahead;
     private final CachedShards cached;
     private final WholeShardCheck whole;
 
@@ -72,6 +73,7 @@ final class ShardReader {
         this.way = parts.way();
         this.present = present;
         this.cached = cached;
+        this.ahead = new ReadAhead(io);
         this.whole = new WholeShardCheck(parts, present);
         this.pieces = new PiecesRead(maxCachedHeads);
         this.heads = new LinkedHashMap<>(16, 0.75f, true) {
@@ -206,8 +208,11 @@ final class ShardReader {
 
     private Optional<ShardRead> readSmall(ShardId shard, IndexEntry entry, int offset, int wanted, boolean background)
             throws DiskIoException {
-        if (background && offset > 0) {
-            return readApart(shard, entry, offset, wanted);
+        if (!background && wanted >= LARGE_READ && wanted < entry.dataLength() && way.ahead().pays()) {
+            ahead.ofRecord(layout.segment(entry.segment()), entry);
+        }
+        if (offset >= (background ? 1 : PiecesRead.PIECE_BYTES)) {
+            return readApart(shard, entry, offset, wanted, background);
         }
         int dataAt = SegmentReader.headLength(entry) + offset;
         return read(shard, entry, memory.take(dataAt + wanted),
@@ -215,12 +220,16 @@ final class ShardReader {
                 (head, buffer) -> Optional.of(counted(entry, checked(shard, entry, head.granuleCrcs(), offset, buffer, dataAt, wanted))));
     }
 
-    /** A repair begins within a small shard only to get around damage: what lies between head and offset may be a bad sector. */
-    private Optional<ShardRead> readApart(ShardId shard, IndexEntry entry, int offset, int wanted) throws DiskIoException {
+    /**
+    * Without what lies between head and offset. A gateway counts no more memory than a cell's for it (decision 0004), and a repair begins within a small shard only
+    * to get around a bad sector.
+    */
+    private Optional<ShardRead> readApart(ShardId shard, IndexEntry entry, int offset, int wanted, boolean background)
+            throws DiskIoException {
         int headLength = SegmentReader.headLength(entry);
         return read(shard, entry, memory.take(Math.max(wanted, headLength)), buffer -> head(shard, entry, buffer),
-                (head, buffer) -> way
-                        .forRepair(wanted, () -> segments.readRaw(entry, headLength + offset, buffer.buffer().clear().limit(wanted)))
+                (head, buffer) -> inTurn(background, wanted,
+                        () -> segments.readRaw(entry, headLength + offset, buffer.buffer().clear().limit(wanted)))
                         .map(count -> count < wanted
                                 ? corruptRead(shard, entry, "its segment ends at " + (offset + count) + " of " + entry.dataLength())
                                 : counted(entry, checked(shard, entry, head.granuleCrcs(), offset, buffer, 0, wanted))));
@@ -229,8 +238,9 @@ final class ShardReader {
     private Optional<ShardRead> readLarge(ShardId shard, IndexEntry entry, long offset, int wanted, boolean background)
             throws DiskIoException {
         int bytes = Math.max(wanted, SegmentReader.headLength(entry));
+        boolean once = background || (wanted >= LARGE_READ && pieces.first(entry, offset));
         return read(shard, entry, background ? memory.takeCold(bytes) : memory.take(bytes), buffer -> head(shard, entry, buffer),
-                (head, buffer) -> readFile(shard, entry, head.granuleCrcs(), offset, wanted, buffer, background));
+                (head, buffer) -> readFile(shard, entry, head.granuleCrcs(), offset, wanted, buffer, background, once));
     }
 
     /** Reads the head and then the data into the same buffer, which is given back unless its data is the answer. */
@@ -255,10 +265,13 @@ final class ShardReader {
     }
 
     private Optional<ShardRead> readFile(ShardId shard, IndexEntry entry, CrcList crcs, long offset, int wanted, ReadMemory.Taken buffer,
-            boolean background) throws DiskIoException {
-        boolean once = background || (wanted >= LARGE_READ && pieces.first(entry, offset));
+            boolean background, boolean once) throws DiskIoException {
         Path path = layout.largeFile(shard, entry.fileNumber());
-        try (DiskFile file = io.open(path, once ? DiskIo.Mode.READ_ONCE : DiskIo.Mode.READ)) {
+        boolean readsAhead = once && !background && way.ahead().pays();
+        if (readsAhead && ahead.ofFile(path, pieces.rowFrom(entry, offset), offset, buffer.buffer().clear().limit(wanted))) {
+            return Optional.of(counted(entry, checked(shard, entry, crcs, offset, buffer, 0, wanted)));
+        }
+        try (DiskFile file = io.open(path, once && !readsAhead ? DiskIo.Mode.READ_ONCE : DiskIo.Mode.READ)) {
             if (!once && offset + wanted < entry.dataLength() && cached.wants(shard)) {
                 io.openCached(path).ifPresent(again -> cached.keep(shard, entry, crcs, again));
             }
@@ -279,7 +292,7 @@ final class ShardReader {
     }
 
     private <T> T inTurn(boolean background, int bytes, RightOfWay.Work<T, DiskIoException> read) throws DiskIoException {
-        return background ? way.forRepair(bytes, read) : read.get();
+        return background ? way.forRepair(bytes, read) : way.ahead().timed(bytes, read);
     }
 
     private ShardRead checked(ShardId shard, IndexEntry entry, CrcList all, long offset, ReadMemory.Taken buffer, int dataAt, int wanted) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** One request with more small shards than go into a sync. */
 @Timeout(120)
 class SmallBlobsSyncTest {
-    /** Fourteen of them are a portion. */
+
     private static final int LENGTH = 256 << 10;
     private static final int OF_A_SYNC = 28;
     private static final int LOST = 5;

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SeekDetectorTest {
     private static final long MICRO = 1_000;
 
-    private final SeekDetector device = new SeekDetector("disk", 0);
+    private final SeekDetector device = new SeekDetector(0);
     private long now;
 
     private void serve(int times, long micros, int kib, int requests, int queue) {
