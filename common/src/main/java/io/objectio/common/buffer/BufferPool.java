@@ -12,6 +12,8 @@ import java.util.function.IntFunction;
  * Direct buffers of one size, bounded in number: the bound is the process's memory for that purpose and its back pressure. A free buffer is
  * kept for the next taker, the last one first, as it may still be in the processor's caches; nothing is zeroed between uses.
  *
+ * <p>As many again may be lent to somebody who might never give them back. Those take nobody's place once their taker has left.
+ *
  * <p>Threads: any; {@link #take} waits on the caller's (virtual) thread.
  */
 public final class BufferPool {
@@ -22,6 +24,7 @@ public final class BufferPool {
     private final int bufferBytes;
     private final int maxBuffers;
     private final Semaphore free;
+    private final Semaphore loans;
     private final ConcurrentLinkedDeque<ByteBuffer> idle = new ConcurrentLinkedDeque<>();
     private final IntFunction<ByteBuffer> fresh;
 
@@ -30,6 +33,7 @@ public final class BufferPool {
         this.bufferBytes = bufferBytes;
         this.maxBuffers = maxBuffers;
         this.free = new Semaphore(maxBuffers, true);
+        this.loans = new Semaphore(maxBuffers);
         this.fresh = bufferBytes < ALIGNED_FROM_BYTES
                 ? ByteBuffer::allocateDirect
                 : new BufferRegion((long) bufferBytes * maxBuffers)::take;
@@ -39,9 +43,9 @@ public final class BufferPool {
 
     public int maxBuffers() { return maxBuffers; }
 
-    /** How many buffers are with takers now; zero when nothing runs, which is what leak tests ask. */
+    /** Takers and loans now; zero when nothing runs, which is what leak tests ask. */
     public int inUse() {
-        return maxBuffers - free.availablePermits();
+        return 2 * maxBuffers - free.availablePermits() - loans.availablePermits();
     }
 
     /**
@@ -75,4 +79,21 @@ public final class BufferPool {
         idle.push(buffer);
         free.release();
     }
+
+    /**
+     * Makes a taken buffer a loan, which comes back with its last release; empty if too many are out. In place of {@link #give}, the taker releases it and
+     * calls {@link #leave}.
+     */
+    public Optional<Payload> lend(ByteBuffer buffer) {
+        if (!loans.tryAcquire()) {
+            return Optional.empty();
+        }
+        return Optional.of(new CountedPayload(buffer, () -> {
+            idle.push(buffer);
+            loans.release();
+        }));
+    }
+
+    /** The place of a taker whose buffer is a loan goes to the next one. */
+    public void leave() { free.release(); }
 }

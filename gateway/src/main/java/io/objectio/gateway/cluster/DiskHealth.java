@@ -7,6 +7,9 @@ public interface DiskHealth {
     /** Did calls to this disk fail a short while ago? Such a disk is asked last and gets no new shard while another group is to be had. */
     boolean suspect(DiskId disk);
 
+    /** Is it suspect because calls wait for it right now, and none has been answered for a while? */
+    boolean silent(DiskId disk);
+
     /** Does it take several times as long as its peers, or is a read of it overdue? Readers then ask others first. */
     boolean slow(DiskId disk);
 

@@ -1,5 +1,7 @@
 package io.objectio.gateway.cluster;
 
+import java.util.OptionalLong;
+
 /**
  * What is known of the way to one OSD or disk: neither a host that loses its power nor a disk that hangs closes a connection, so only silence tells. It is silent from the moment on at
  * which it was asked something and answered nothing at all. Any thread.
@@ -7,6 +9,7 @@ package io.objectio.gateway.cluster;
 final class Line {
     private int waiting;
     private long quietSince;
+    private OptionalLong brokenUntil = OptionalLong.empty();
 
     synchronized void asked(long now) {
         if (waiting++ == 0) {
@@ -18,6 +21,7 @@ final class Line {
     synchronized void ended(boolean heard, long now) {
         waiting--;
         if (heard) {
+            brokenUntil = OptionalLong.empty();
             quietSince = now;
         }
     }
@@ -26,4 +30,11 @@ final class Line {
     synchronized long silentNanos(long now) {
         return waiting == 0 ? 0 : Math.max(0, now - quietSince);
     }
+
+    /** No connection could be had. That is believed until then, or until a word comes. */
+    synchronized void broke(long until) {
+        brokenUntil = OptionalLong.of(until);
+    }
+
+    synchronized boolean broken(long now) { return brokenUntil.isPresent() && brokenUntil.getAsLong() - now > 0; }
 }

@@ -2,6 +2,7 @@ package io.objectio.gateway.cluster;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
@@ -96,11 +97,13 @@ public final class OsdClient implements DiskHealth {
                     "disk " + request.disk() + " is not in the map of epoch " + map.get().epoch()));
         }
         long from = ticker.nanos();
-        Line line = lines.computeIfAbsent(osd.get().id(), _ -> new Line());
+        Line line = lines.computeIfAbsent(osd.get().id(), this::lineOfAllDisks);
         Seen row = of(request.disk());
         row.line = line;
         line.asked(from);
-        boolean write = request instanceof OsdRequest.WriteCell;
+        // The first cells of a small shard do not reach the disk: one that hangs takes them too.
+        boolean write = request instanceof OsdRequest.WriteCell cell
+                && (cell.seal().isPresent() || cell.shardLength() >= OsdRequest.LARGE_SHARD_BYTES);
         if (write) {
             row.writeLine.asked(from);
         }
@@ -109,6 +112,10 @@ public final class OsdClient implements DiskHealth {
         return answer.whenComplete((response, failure) -> {
             long now = ticker.nanos();
             line.ended(response != null, now);
+            if (RpcException.causeOf(failure) instanceof RpcException lost
+                    && lost.code() == RpcException.Code.UNREACHABLE) {
+                line.broke(now + SUSPECT_NANOS);
+            }
             if (write) {
                 row.writeLine.ended(response instanceof OsdResponse.ShardDurable || response instanceof OsdResponse.CellReceived, now);
             }
@@ -122,6 +129,14 @@ public final class OsdClient implements DiskHealth {
                 answered(request.disk(), now - from, 1, now, row.writes, allWrites, seen -> seen.lateWrites);
             }
         });
+    }
+
+    /** A write has three tries, and a host may have sixty disks. */
+    private Line lineOfAllDisks(OsdId osd) {
+        Line line = new Line();
+        map.get().disks().stream().filter(disk -> disk.osd().equals(osd) && disk.state() != DiskState.FAILED)
+                .forEach(disk -> of(disk.id()).line = line);
+        return line;
     }
 
     private void answered(DiskId disk, long took, long turns, long now, LatencyWindow own, PeerPace peers,
@@ -151,15 +166,23 @@ public final class OsdClient implements DiskHealth {
     @Override
     public boolean suspect(DiskId disk) {
         Seen row = seen.get(disk);
-        return row != null && ((row.suspected && row.suspectUntil - ticker.nanos() > 0) || silent(row) || takesNoWrites(disk, row));
+        return row != null && (blamed(row) || row.line.broken(ticker.nanos()) || silent(disk));
     }
+
+    @Override
+    public boolean silent(DiskId disk) {
+        Seen row = seen.get(disk);
+        return row != null && (answersNothing(row) || takesNoWrites(disk, row));
+    }
+
+    private boolean blamed(Seen row) { return row.suspected && row.suspectUntil - ticker.nanos() > 0; }
 
     private boolean takesNoWrites(DiskId disk, Seen row) {
         long silent = row.writeLine.silentNanos(ticker.nanos());
         return silent > MIN_WRITE_SILENCE && silent > graceNanos(disk);
     }
 
-    private boolean silent(Seen row) {
+    private boolean answersNothing(Seen row) {
         long now = ticker.nanos();
         long silent = row.line.silentNanos(now);
         return silent > MIN_SILENCE && silent > Math.min(MAX_SILENCE, 3 * row.writes.percentiles(now).p99());
@@ -167,8 +190,8 @@ public final class OsdClient implements DiskHealth {
 
     @Override
     public void suspect(DiskId disk, String cause) {
-        boolean already = suspect(disk);
         Seen row = of(disk);
+        boolean already = blamed(row);
         row.suspectUntil = ticker.nanos() + SUSPECT_NANOS;
         row.suspected = true;
         if (!already) {

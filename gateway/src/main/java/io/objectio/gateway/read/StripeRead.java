@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -187,7 +186,7 @@ final class StripeRead {
     }
 
     private static boolean busy(@Nullable Message answer, @Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = RpcException.causeOf(failure);
         boolean refused = answer instanceof OsdResponse.Refused(var reason, _) && reason == OsdResponse.Reason.BUSY;
         boolean notSent = cause instanceof RpcException rpc && rpc.code() == RpcException.Code.BUSY;
         return refused || notSent;
@@ -210,7 +209,7 @@ final class StripeRead {
                 }
             };
             case null -> {
-                Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+                Throwable cause = RpcException.causeOf(failure);
                 parts.osds().suspect(fetch.disk(), "read without answer: " + cause);
                 yield CellAnswer.UNAVAILABLE;
             }

@@ -1,5 +1,7 @@
 package io.objectio.gateway.stripe;
 
+import io.objectio.common.buffer.BufferPool;
+import io.objectio.common.buffer.BufferRegion;
 import io.objectio.common.buffer.CountedPayload;
 import io.objectio.common.buffer.Payload;
 import io.objectio.common.checksum.Crc;
@@ -7,27 +9,34 @@ import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.BlobId;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One stripe in direct memory: k + m cells, one after another, so that the data cells are the plain bytes in order.
  *
  * <p>Ownership: made with one reference, the maker's; each payload of a cell holds one more; the memory goes back after the last release.
- * Threads: the bytes are written by one thread before the first payload is made; CRCs are asked by one thread at a time.
+ * Threads: the bytes are written by one thread before the first payload is made; CRCs and loans are asked by one thread at a time.
  */
 public final class Stripe {
+    /** Touched only while OSDs sit on loans. The queues of disks and connections bound what they hold of it. */
+    private static final BufferRegion COPIES = new BufferRegion(256L << 20);
+
+    private final BufferPool pool;
     private final ByteBuffer buffer;
     private final int cellBytes;
     private final int shardCount;
     private final CountedPayload memory;
     private final @Nullable CrcList[] granuleCrcs;
     private @Nullable BlobId crcsFor;
+    private volatile Optional<Payload> loan = Optional.empty();
 
-    Stripe(ByteBuffer buffer, int cellBytes, int shardCount, Runnable onFree) {
+    Stripe(BufferPool pool, ByteBuffer buffer, int cellBytes, int shardCount) {
+        this.pool = pool;
         this.buffer = buffer;
         this.cellBytes = cellBytes;
         this.shardCount = shardCount;
-        this.memory = new CountedPayload(buffer, onFree);
+        this.memory = new CountedPayload(buffer, this::giveBack);
         this.granuleCrcs = new CrcList[shardCount];
     }
 
@@ -82,5 +91,24 @@ public final class Stripe {
         return new CountedPayload(cell(index), memory::release);
     }
 
+    /** The same for an OSD, which may hang: however long it is kept, no other write waits for that (decision 0036). A copy where too many stripes are kept so. */
+    public Payload lend(int index) {
+        loan = loan.or(() -> pool.lend(buffer));
+        if (loan.isPresent()) {
+            return new CountedPayload(cell(index), loan.get().retain()::release);
+        }
+        ByteBuffer copy = COPIES.take(cellBytes);
+        return new CountedPayload(copy.put(cell(index)).flip(), () -> COPIES.give(copy));
+    }
+
     public void release() { memory.release(); }
+
+    private void giveBack() {
+        if (loan.isPresent()) {
+            loan.get().release();
+            pool.leave();
+        } else {
+            pool.give(buffer);
+        }
+    }
 }

@@ -1,7 +1,6 @@
 package io.objectio.gateway.stripe;
 
 import io.objectio.common.buffer.BufferPool;
-import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -40,8 +39,7 @@ public final class StripeMemory {
         long bytes = (long) cellBytes * shardCount;
         for (BufferPool pool : pools) {
             if (pool.bufferBytes() >= bytes) {
-                ByteBuffer buffer = pool.take(timeoutMillis);
-                return new Stripe(buffer, cellBytes, shardCount, () -> pool.give(buffer));
+                return new Stripe(pool, pool.take(timeoutMillis), cellBytes, shardCount);
             }
         }
         throw new TimeoutException("no pool has buffers of " + bytes + " bytes for a stripe of " + shardCount + " cells");

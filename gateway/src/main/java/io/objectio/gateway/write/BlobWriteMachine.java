@@ -51,14 +51,13 @@ final class BlobWriteMachine {
     private final LongSupplier sendings;
     private final int stripes;
     private final List<ShardProgress> shards = new ArrayList<>();
+    private final StallWatch stall;
     private Status status = Status.OPEN;
     private String failure = "";
     private int ready;
     private int released;
     private boolean refreshing;
     private long graceEnds = Long.MAX_VALUE;
-    private long stallEnds = Long.MAX_VALUE;
-    private int stalledShard = -1;
     private long quietEnds = Long.MAX_VALUE;
 
     /**
@@ -75,6 +74,7 @@ final class BlobWriteMachine {
         this.layout = new StripeLayout(pg.scheme().k(), pg.scheme().m(), length, pg.scheme().cellBytes());
         this.limits = limits;
         this.health = health;
+        this.stall = new StallWatch(pg.scheme().ackShards(), limits.stall(), health);
         this.sendings = sendings;
         this.stripes = layout.stripeCount();
         for (int i = 0; i < pg.scheme().shardCount(); i++) {
@@ -132,7 +132,7 @@ final class BlobWriteMachine {
         if (status != Status.OPEN) {
             return Long.MAX_VALUE;
         }
-        long wake = Math.min(Math.min(graceEnds, stallEnds), quietEnds);
+        long wake = Math.min(Math.min(graceEnds, stall.ends()), quietEnds);
         for (ShardProgress shard : shards) {
             if (shard.state == ShardProgress.State.OPEN && shard.mustResend && shard.inFlight == 0) {
                 wake = Math.min(wake, shard.notBefore);
@@ -154,9 +154,7 @@ final class BlobWriteMachine {
         if (status != Status.OPEN) {
             return;
         }
-        if (now - stallEnds >= 0 && stalledShard >= 0) {
-            lose(shards.get(stalledShard), "held up the others for " + limits.stall().toMillis() + " ms", true, out);
-        }
+        stall.overdue(now).ifPresent(shard -> lose(shard, "held up the others for " + stall.millis() + " ms", true, out));
         if (now - quietEnds >= 0) {
             quietEnds = Long.MAX_VALUE;
             leaveSilentDisks(out);
@@ -297,7 +295,8 @@ final class BlobWriteMachine {
             for (ShardProgress shard : shards) {
                 pump(shard, now, out);
             }
-            watchForStall(now);
+            // After the last stripe it is a matter of grace.
+            stall.look(ready < stripes ? shards : List.of(), now);
         }
         release(out);
     }
@@ -334,7 +333,7 @@ final class BlobWriteMachine {
                 durable++;
             } else if (!shard.over()) {
                 open++;
-                grace = Math.max(grace, health.graceNanos(shard.disk));
+                grace = Math.max(grace, stall.graceNanos(shard.disk));
             }
         }
         int needed = pg.scheme().ackShards();
@@ -419,29 +418,4 @@ final class BlobWriteMachine {
         }
     }
 
-    /** One shard alone keeps the window shut while the others have acknowledged all that was handed in. */
-    private void watchForStall(long now) {
-        ShardProgress behind = null;
-        int count = 0;
-        for (ShardProgress shard : shards) {
-            if (!shard.over() && shard.lowestUnacknowledged() < ready) {
-                behind = shard;
-                count++;
-            }
-        }
-        boolean stalled = count == 1 && behind != null && ready < stripes
-                && ready - behind.lowestUnacknowledged() >= limits.windowCells() && spareLeft();
-        if (!stalled || behind == null) {
-            stallEnds = Long.MAX_VALUE;
-            stalledShard = -1;
-        } else if (stalledShard != behind.index) {
-            stalledShard = behind.index;
-            stallEnds = now + limits.stall().toNanos();
-        }
-    }
-
-    private boolean spareLeft() {
-        long alive = shards.stream().filter(shard -> shard.state != ShardProgress.State.LOST).count();
-        return alive > pg.scheme().ackShards();
-    }
 }

@@ -3,7 +3,6 @@ package io.objectio.gateway.write;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.RpcException;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** What became of one sending of a cell. */
@@ -34,7 +33,7 @@ public sealed interface CellOutcome {
     }
 
     private static CellOutcome lost(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = RpcException.causeOf(failure);
         return cause instanceof RpcException rpc
                 ? new Lost(rpc.code(), String.valueOf(rpc.getMessage()))
                 : new Lost(RpcException.Code.INTERNAL, String.valueOf(cause));

@@ -134,7 +134,7 @@ public final class ShardRebuilder {
                 Message answer = answer(new OsdRequest.WriteCell(target, shard, pg.epoch(), layout.shardLength(), offset,
                         stripe.crcs(shard.blob(), shard.index(), offset),
                         last ? Optional.of(new OsdRequest.Seal(expected, manifest)) : Optional.empty(),
-                        stripe.payload(index)));
+                        stripe.lend(index)));
                 if (!(last ? answer instanceof OsdResponse.ShardDurable : answer instanceof OsdResponse.CellReceived)) {
                     throw new WriteUnavailableException("disk " + target + " did not take the mended shard " + shard + ": " + answer);
                 }

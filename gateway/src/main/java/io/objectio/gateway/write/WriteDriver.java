@@ -205,7 +205,7 @@ public final class WriteDriver {
         }
         OsdRequest.WriteCell request = new OsdRequest.WriteCell(send.disk(), send.shard(), send.pgEpoch(), blob.layout().shardLength(),
                 offset,
-                stripe.crcs(send.shard().blob(), index, offset), seal, stripe.payload(index));
+                stripe.crcs(send.shard().blob(), index, offset), seal, stripe.lend(index));
         giveUps.sent(send.shard().blob());
         CompletableFuture<?> _ = around.osds().call(request, cellDeadline).whenComplete((answer, failure) -> {
             CellOutcome outcome = CellOutcome.of(answer, failure);

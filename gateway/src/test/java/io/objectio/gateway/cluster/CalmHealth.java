@@ -14,10 +14,15 @@ public final class CalmHealth implements DiskHealth {
     public final Set<DiskId> slow = new HashSet<>();
     /** And to write. */
     public final Set<DiskId> slowToWrite = new HashSet<>();
+    public final Set<DiskId> silent = new HashSet<>();
     public long hedge = HEDGE;
+    public long grace = GRACE;
 
     @Override
-    public boolean suspect(DiskId disk) { return suspects.contains(disk); }
+    public boolean suspect(DiskId disk) { return suspects.contains(disk) || silent(disk); }
+
+    @Override
+    public boolean silent(DiskId disk) { return silent.contains(disk); }
 
     @Override
     public boolean slow(DiskId disk) { return slow.contains(disk); }
@@ -26,7 +31,7 @@ public final class CalmHealth implements DiskHealth {
     public boolean slowToWrite(DiskId disk) { return slowToWrite.contains(disk); }
 
     @Override
-    public long graceNanos(DiskId disk) { return GRACE; }
+    public long graceNanos(DiskId disk) { return grace; }
 
     @Override
     public long hedgeNanos(DiskId disk) { return hedge; }

@@ -21,6 +21,7 @@ public final class MemoryOsd implements RpcHandler {
     private final Set<DiskId> held = new HashSet<>();
     private final Deque<Runnable> heldBack = new ArrayDeque<>();
     private final Deque<OsdRequest> seen = new ArrayDeque<>();
+    private boolean hangs;
 
     public void add(DiskId id, MemoryDisk disk) { disks.put(id, disk); }
 
@@ -34,10 +35,14 @@ public final class MemoryOsd implements RpcHandler {
     /** From now on the disk works, and answers only when let go. */
     public synchronized void hold(DiskId disk) { held.add(disk); }
 
+    /** From now on it sits on what it is sent, until any disk is let go. */
+    public synchronized void hang() { hangs = true; }
+
     public void letGo(DiskId disk) {
         Deque<Runnable> answers;
         synchronized (this) {
             held.remove(disk);
+            hangs = false;
             answers = new ArrayDeque<>(heldBack);
             heldBack.clear();
         }
@@ -50,6 +55,10 @@ public final class MemoryOsd implements RpcHandler {
         CompletableFuture<Message> answer = new CompletableFuture<>();
         OsdResponse response;
         synchronized (this) {
+            if (hangs) {
+                heldBack.add(() -> answer.complete(handle(message, peer).toCompletableFuture().join()));
+                return answer;
+            }
             seen.add(request);
             response = serve(request);
             if (held.contains(request.disk())) {

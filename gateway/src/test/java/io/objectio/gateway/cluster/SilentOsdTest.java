@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.buffer.Payload;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
+import io.objectio.common.id.OsdId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.osd.OsdRequest;
@@ -29,11 +31,14 @@ import org.junit.jupiter.api.Test;
 class SilentOsdTest {
     private static final DiskId SILENT = TestCluster.disk(1);
     private static final DiskId OTHER = TestCluster.disk(2);
+    private static final DiskId NEIGHBOUR = TestCluster.disk(3);
     private static final Message ANSWER = new OsdResponse.Refused(OsdResponse.Reason.ABSENT, "no such shard");
 
     private final AtomicLong now = new AtomicLong(1);
     private final List<CompletableFuture<Message>> calls = new ArrayList<>();
-    private final ClusterMap map = TestCluster.map(6, 1, CodingScheme.RS_4_2);
+    private final ClusterMap map = TestCluster.map(6, 1, CodingScheme.RS_4_2).withDisks(disk -> disk.id().equals(NEIGHBOUR)
+            ? new DiskRow(disk.id(), new OsdId("osd1"), disk.path(), disk.incarnation(), disk.state(), disk.capacityBytes(), disk.domain())
+            : disk);
     private final OsdClient osds = new OsdClient(new Rpc() {
         @Override
         public CompletableFuture<Message> call(String address, Message request, Duration deadline) {
@@ -53,10 +58,12 @@ class SilentOsdTest {
         return calls.getLast();
     }
 
-    private CompletableFuture<Message> write(DiskId disk) {
+    private CompletableFuture<Message> write(DiskId disk) { return firstCell(disk, OsdRequest.LARGE_SHARD_BYTES); }
+
+    private CompletableFuture<Message> firstCell(DiskId disk, int shardBytes) {
         ShardId shard = new ShardId(TestCluster.pg(0), new BlobId(SessionId.of(1, 1), 2), 0);
         CompletableFuture<Message> _ = osds.call(
-                new OsdRequest.WriteCell(disk, shard, Epoch.of(1, 1), 1, 0, CrcList.of(1), Optional.empty(), Payload.empty()),
+                new OsdRequest.WriteCell(disk, shard, Epoch.of(1, 1), shardBytes, 0, CrcList.of(1), Optional.empty(), Payload.empty()),
                 Duration.ofSeconds(15));
         return calls.getLast();
     }
@@ -100,6 +107,7 @@ class SilentOsdTest {
             pass(Duration.ofMillis(400));
             read(SILENT).complete(ANSWER);
             write(SILENT).complete(new OsdResponse.Refused(OsdResponse.Reason.BUSY, "its queue is full"));
+            firstCell(SILENT, OsdRequest.LARGE_SHARD_BYTES - 1).complete(new OsdResponse.CellReceived());
             assertThat(osds.suspect(SILENT)).as("after %d ms", millis).isEqualTo(millis > 1_000);
         }
         hung.complete(new OsdResponse.ShardDurable());
@@ -114,5 +122,19 @@ class SilentOsdTest {
         write(SILENT).complete(new OsdResponse.CellReceived());
 
         assertThat(osds.suspect(SILENT)).isFalse();
+    }
+
+    @Test
+    @DisplayName("S3: one call without a connection tells of all disks of that OSD, for three seconds or until it answers")
+    void suspectsAllDisksOfAnOsdThatIsOutOfReach() {
+        RpcException refused = new RpcException(RpcException.Code.UNREACHABLE, "connection refused");
+        write(SILENT).completeExceptionally(refused);
+        assertThat(List.of(SILENT, NEIGHBOUR, OTHER)).filteredOn(osds::suspect).containsExactly(SILENT, NEIGHBOUR);
+        pass(Duration.ofSeconds(3));
+        assertThat(osds.suspect(NEIGHBOUR)).isFalse();
+
+        write(SILENT).completeExceptionally(refused);
+        read(SILENT).complete(ANSWER);
+        assertThat(osds.suspect(NEIGHBOUR)).isFalse();
     }
 }

@@ -1,5 +1,8 @@
 package io.objectio.protocol.rpc;
 
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
 /** A call without a response. */
 public final class RpcException extends Exception {
     private static final long serialVersionUID = 1;
@@ -41,4 +44,9 @@ public final class RpcException extends Exception {
     }
 
     public Code code() { return code; }
+
+    /** What a call failed with, out of what a later stage of its future is told; null where it did not fail. */
+    public static @Nullable Throwable causeOf(@Nullable Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
 }
