@@ -128,10 +128,22 @@ public final class PgChooser {
 
     private static boolean serves(DiskId disk, DiskHealth health) { return !health.suspect(disk) && !health.slowToWrite(disk); }
 
-    /** Other disks for the slots whose own do not serve; the choice as it is where that does not make k+1. */
+    /**
+    * Other disks for the slots whose own do not serve; the choice as it is where that does not make k+1. Rather than no write at all, a failure domain takes one shard
+    * beyond its bound: as with a blob of k+1, it cannot be spared until repair has brought the shards home.
+    */
     private Choice withStandIns(Choice choice, ClusterMap map, DiskHealth health) {
         PgRow pg = choice.pg();
         SpreadBound bound = SpreadBound.of(map.disks(), pg.scheme());
+        long answering = pg.slots().stream().map(Slot::current).filter(disk -> map.writable(disk) && !health.suspect(disk)).count();
+        return within(bound, pg, map, health)
+                .or(() -> answering < pg.scheme().ackShards()
+                        ? within(new SpreadBound(bound.level(), bound.most() + 1), pg, map, health)
+                        : Optional.empty())
+                .orElse(choice);
+    }
+
+    private Optional<Choice> within(SpreadBound bound, PgRow pg, ClusterMap map, DiskHealth health) {
         List<DiskRow> serving = map.disks().stream().filter(disk -> map.writable(disk.id()) && serves(disk.id(), health)).toList();
         List<DiskId> own = pg.slots().stream().map(Slot::current).toList();
         List<DiskRow> used = new ArrayList<>(serving.stream().filter(disk -> own.contains(disk.id())).toList());
@@ -152,7 +164,7 @@ public final class PgChooser {
                 standIns.put(i, standIn.id());
             }
         }
-        return used.size() < pg.scheme().ackShards() ? choice : new Choice(pg, absent, standIns);
+        return used.size() < pg.scheme().ackShards() ? Optional.empty() : Optional.of(new Choice(pg, absent, standIns));
     }
 
     private Choice inRun(List<Choice> candidates, long blobBytes) {

@@ -103,10 +103,10 @@ class PgChooserTest {
         assertThat(choice.standIns()).hasSize(1).containsKey(2);
     }
 
-    /** Six hosts of two disks; each group has one disk of each host. */
-    private static ClusterMap sixHosts() {
+    /** Twelve disks; each group has as many of one host as of another. */
+    private static ClusterMap hosts(int count) {
         return TestCluster.map(12, 6, CodingScheme.RS_4_2).withDisks(disk -> new DiskRow(disk.id(), disk.osd(), disk.path(),
-                disk.incarnation(), disk.state(), disk.capacityBytes(), FailureDomain.ofHost("host" + disk.id().low() % 6)));
+                disk.incarnation(), disk.state(), disk.capacityBytes(), FailureDomain.ofHost("host" + disk.id().low() % count)));
     }
 
     private void assertOthersStandIn(ClusterMap map) {
@@ -127,12 +127,12 @@ class PgChooserTest {
         for (int disk : new int[]{2, 4, 8, 10}) {
             health.suspect(TestCluster.disk(disk), "test");
         }
-        assertOthersStandIn(sixHosts());
+        assertOthersStandIn(hosts(6));
     }
 
     @Test
     void otherDisksStandInUntilTheSlotsOfTwoHostsThatAreDownHaveMoved() {
-        assertOthersStandIn(sixHosts().withDisks(disk -> disk.id().low() % 6 == 2 || disk.id().low() % 6 == 4
+        assertOthersStandIn(hosts(6).withDisks(disk -> disk.id().low() % 6 == 2 || disk.id().low() % 6 == 4
                 ? disk.withState(DiskState.AWAY)
                 : disk));
     }
@@ -151,5 +151,26 @@ class PgChooserTest {
         health.suspect(TestCluster.disk(3), "test");
         health.suspect(TestCluster.disk(5), "test");
         assertThat(choose(map)).isEqualTo(new PgChooser.Choice(map.pgs().getFirst(), Set.of()));
+    }
+
+    private static List<DiskId> ofHostAmongThree(int host) {
+        return IntStream.of(0, 3, 6, 9).mapToObj(i -> TestCluster.disk(host + i)).toList();
+    }
+
+    @Test
+    @DisplayName("S3: two of three hosts take three shards each before the metadata knows of the loss, but one does not take all")
+    void writesGoOnWithoutOneOfThreeHosts() {
+        ofHostAmongThree(1).forEach(disk -> health.suspect(disk, "test"));
+        for (int i = 0; i < 50; i++) {
+            assertThat(choose(hosts(3)).standIns().values()).map(disk -> disk.low() % 3).containsExactlyInAnyOrder(0L, 2L);
+        }
+        ofHostAmongThree(2).forEach(disk -> health.suspect(disk, "test"));
+        assertThat(choose(hosts(3)).standIns()).isEmpty();
+    }
+
+    @Test
+    void hostThatIsOnlySlowIsNoReasonToCrowdTheOthers() {
+        health.slowToWrite.addAll(ofHostAmongThree(1));
+        assertThat(choose(hosts(3)).standIns()).isEmpty();
     }
 }
