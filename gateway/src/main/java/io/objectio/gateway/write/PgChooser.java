@@ -130,7 +130,7 @@ public final class PgChooser {
 
     /**
     * Other disks for the slots whose own do not serve; the choice as it is where that does not make k+1. Rather than no write at all, a failure domain takes one shard
-    * beyond its bound: as with a blob of k+1, it cannot be spared until repair has brought the shards home.
+    * beyond its bound: as with a blob of k+1, it cannot be spared until repair has brought the shards home (decision 0038).
     */
     private Choice withStandIns(Choice choice, ClusterMap map, DiskHealth health) {
         PgRow pg = choice.pg();

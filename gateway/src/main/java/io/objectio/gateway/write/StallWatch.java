@@ -31,33 +31,36 @@ final class StallWatch {
     }
 
     void look(List<ShardProgress> shards, long now) {
-        List<ShardProgress> open = shards.stream().filter(shard -> !shard.over()).toList();
+        int open = 0;
         int lowest = Integer.MAX_VALUE;
         Optional<ShardProgress> last = Optional.empty();
-        for (ShardProgress shard : open) {
-            if (shard.lowestUnacknowledged() <= lowest) {
+        for (ShardProgress shard : shards) {
+            open += shard.over() ? 0 : 1;
+            if (!shard.over() && shard.lowestUnacknowledged() <= lowest) {
                 last = shard.lowestUnacknowledged() < lowest ? Optional.of(shard) : Optional.empty();
                 lowest = shard.lowestUnacknowledged();
             }
         }
-        last = last.filter(_ -> open.size() > needed);
+        last = open > needed ? last : Optional.empty();
         if (!last.equals(behind) || lowest != cell) {
             behind = last;
             cell = lowest;
             since = now;
-            ends = last.map(shard -> now + patienceNanos(shard.disk, open)).orElse(Long.MAX_VALUE);
+            ends = last.map(shard -> now + patienceNanos(shard.disk, shards)).orElse(Long.MAX_VALUE);
         }
     }
 
     /** Only one can be spared, so it must be the right one. */
-    private long patienceNanos(DiskId disk, List<ShardProgress> open) {
-        boolean certain = health.silent(disk) && open.stream().noneMatch(other -> !other.disk.equals(disk) && health.suspect(other.disk));
+    private long patienceNanos(DiskId disk, List<ShardProgress> shards) {
+        boolean certain = health.silent(disk)
+                && shards.stream().noneMatch(other -> !other.over() && !other.disk.equals(disk) && health.suspect(other.disk));
         return certain ? Math.min(stallNanos, SILENT_NANOS) : stallNanos;
     }
 
     /** For the last shard, when the others are durable. */
     long graceNanos(DiskId disk) {
-        return Math.min(health.graceNanos(disk), health.silent(disk) ? SILENT_NANOS : Long.MAX_VALUE);
+        long usual = health.graceNanos(disk);
+        return usual > SILENT_NANOS && health.silent(disk) ? SILENT_NANOS : usual;
     }
 
     /** MAX_VALUE for never. */

@@ -147,7 +147,7 @@ public final class WriteDriver {
     private void setWake() {
         long next = machine.nextWake();
         // Most timers are cancelled: one that is early is cheaper than a new one for each answer.
-        if (next == wakeAt || (wakeAt < next && next != Long.MAX_VALUE)) {
+        if (next == wakeAt || (wakeAt < next && !machine.ended())) {
             return;
         }
         if (wake != null) {
