@@ -31,7 +31,9 @@ final class Quarantine {
     /** Ends with whether anything was kept. */
     CompletableFuture<Boolean> keep(ShardId shard, IndexEntry damaged) {
         cached.forget(shard);
-        return parts.files().submit(() -> keepNow(shard, damaged), _ -> false).orElseGet(() -> CompletableFuture.completedFuture(false));
+        // Not on the file threads: they may wait for the memory that this write has until it ends (SpilledShards).
+        return parts.backgroundReads().submit(() -> keepNow(shard, damaged), _ -> false)
+                .orElseGet(() -> CompletableFuture.completedFuture(false));
     }
 
     private boolean keepNow(ShardId shard, IndexEntry damaged) {

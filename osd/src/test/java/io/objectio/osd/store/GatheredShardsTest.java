@@ -8,6 +8,7 @@ import io.objectio.common.buffer.CountedPayload;
 import io.objectio.common.checksum.Crc;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskIoException;
+import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.FaultyDisk;
 import io.objectio.osd.index.MemoryIndexes;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
@@ -107,10 +109,31 @@ class GatheredShardsTest extends FaultyStoreFixture {
     void moreAreSpilledAtOnceThanCanBeReadBack() throws Exception {
         try (DiskStore store = open()) {
             pausedClientsTake(store, GatherMemory.BYTES);
-            for (var put : LongStream.range(0, 30).mapToObj(i -> putLarge(opening(store, i), i, LENGTH)).toList()) {
-                assertThat(get(put)).isInstanceOf(WriteResult.Stored.class);
-            }
+            putThirty(store);
             assertThat(files(disk)).isEmpty();
+        }
+    }
+
+    @Test
+    void spilledShardsThatReplaceDamagedOnesDoNotWaitForEachOther() throws Exception {
+        try (DiskStore store = open()) {
+            putThirty(store);
+            for (ShardEntry entry : get(store.list(Optional.empty(), 100, false))) {
+                disk.rotBeneathTheCache(new DiskLayout(root).segment(entry.segment()), (int) entry.offset() + CELL);
+            }
+            pausedClientsTake(store, GatherMemory.BYTES);
+            putThirty(store);
+            assertThat(disk.list(root.resolve("quarantine"))).hasSize(30);
+        }
+    }
+
+    /** Their last cells reach the disk together. */
+    private void putThirty(DiskStore store) throws Exception {
+        disk.hang();
+        var puts = LongStream.range(0, 30).mapToObj(i -> putLarge(opening(store, i), i, LENGTH)).toList();
+        disk.resume();
+        for (var put : puts) {
+            assertThat(get(put)).isInstanceOf(WriteResult.Stored.class);
         }
     }
 
