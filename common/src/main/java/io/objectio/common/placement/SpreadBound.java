@@ -29,6 +29,11 @@ public record SpreadBound(Optional<DomainLevel> level, int most) {
         return new SpreadBound(Optional.empty(), scheme.m());
     }
 
+    /** For writes that would fail otherwise: one shard more in each domain, none of which can be spared then. */
+    public SpreadBound loosened() {
+        return new SpreadBound(level, most + 1);
+    }
+
     /** May the disk take one more shard, where the others are on those disks? */
     public boolean allows(Collection<DiskRow> others, DiskRow disk) {
         return level.isEmpty() || others.stream().filter(other -> level.get().of(other).equals(level.get().of(disk))).count() < most;

@@ -6,6 +6,7 @@ import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
+import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Ticker;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
@@ -112,8 +113,7 @@ public final class OsdClient implements DiskHealth {
         return answer.whenComplete((response, failure) -> {
             long now = ticker.nanos();
             line.ended(response != null, now);
-            if (RpcException.causeOf(failure) instanceof RpcException lost
-                    && lost.code() == RpcException.Code.UNREACHABLE) {
+            if (RpcException.causeOf(failure) instanceof RpcException lost && lost.code() == RpcException.Code.UNREACHABLE) {
                 line.broke(now + SUSPECT_NANOS);
             }
             if (write) {
@@ -127,6 +127,15 @@ public final class OsdClient implements DiskHealth {
                 row.straggles.set(0);
                 // Writes share a sync, however many they are.
                 answered(request.disk(), now - from, 1, now, row.writes, allWrites, seen -> seen.lateWrites);
+            }
+        });
+    }
+
+    /** Has the disk forget a shard that was begun. Nobody waits: without this word it does so when the connection ends. */
+    public void abandon(DiskId disk, ShardId shard, Duration deadline) {
+        CompletableFuture<?> _ = call(new OsdRequest.AbandonShard(disk, shard), deadline).whenComplete((_, failure) -> {
+            if (failure != null) {
+                log.debug("abandon not answered shard={} disk={} cause={}", shard, disk, failure.toString());
             }
         });
     }

@@ -2,10 +2,12 @@ package io.objectio.gateway.write;
 
 import io.objectio.codec.layout.StripeLayout;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.id.ShardId;
 import io.objectio.gateway.cluster.DiskHealth;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.WrittenBlob;
@@ -13,7 +15,9 @@ import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.rpc.RpcException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * One attempt to write one blob to the disks of one placement group: decides what is sent when, what a failure means, and when enough shards are
@@ -25,16 +29,17 @@ import java.util.function.LongSupplier;
  *
  * <pre>
  *  blob   OPEN    -> DURABLE  all shards durable; or k+1 and the rest lost; or k+1 and the grace of the rest is over
- *         OPEN    -> FAILED   fewer than k+1 can still become durable
+ *         OPEN    -> SHORT    k are durable, the rest lost, and the bytes gone: others have to be made of these before a commit
+ *         OPEN    -> FAILED   fewer than k+1 can still become durable, and the bytes are in hand or no disk is to spare; or fewer than k
  *  shard  OPEN    -> STALE    refused for its epoch: waits for the map, then OPEN again (on the slot's disk by the newer row)
  *         OPEN    -> DURABLE  the disk says so
  *         any     -> LOST     refused for good, no answer, or it held up the others too long
- *         OPEN    -> LOST     silent like others, so that the blob cannot become durable here, while its bytes can still go elsewhere
+ *         OPEN    -> LOST     silent, so that the blob cannot become durable here, while there is another way
  * </pre>
  */
 final class BlobWriteMachine {
     enum Status {
-        OPEN, DURABLE, FAILED
+        OPEN, DURABLE, SHORT, FAILED
     }
 
     private static final int STALE_TRIES = 4;
@@ -45,6 +50,7 @@ final class BlobWriteMachine {
     private final PgRow pg;
     private final PgChooser.Choice choice;
     private final boolean lastTry;
+    private final ClusterMap mapAtStart;
     private final StripeLayout layout;
     private final WriteLimits limits;
     private final DiskHealth health;
@@ -57,6 +63,8 @@ final class BlobWriteMachine {
     private int ready;
     private int released;
     private boolean refreshing;
+    /** At the last loss of a shard the bytes were gone, and a disk was there to make another on. */
+    private boolean mendable;
     private long graceEnds = Long.MAX_VALUE;
     private long quietEnds = Long.MAX_VALUE;
 
@@ -70,6 +78,7 @@ final class BlobWriteMachine {
         this.blob = blob;
         this.choice = choice;
         this.lastTry = lastTry;
+        this.mapAtStart = map;
         this.pg = choice.pg();
         this.layout = new StripeLayout(pg.scheme().k(), pg.scheme().m(), length, pg.scheme().cellBytes());
         this.limits = limits;
@@ -117,12 +126,12 @@ final class BlobWriteMachine {
     /** What is durable now, by index. */
     List<WrittenBlob.Place> durable() {
         return shards.stream().filter(s -> s.state == ShardProgress.State.DURABLE && s.incarnation != null)
-                .map(s -> new WrittenBlob.Place(s.index, s.disk, java.util.Objects.requireNonNull(s.incarnation))).toList();
+                .map(s -> new WrittenBlob.Place(s.index, s.disk, Objects.requireNonNull(s.incarnation))).toList();
     }
 
     /** The blob as one that may be given up: every disk that may hold one of its shards. */
     Mutation.BlobRef reference() {
-        return new Mutation.BlobRef(pg.id(), blob, shards.stream().map(s -> s.disk).toList());
+        return new Mutation.BlobRef(pg.id(), blob, disks(_ -> true));
     }
 
     PgId pgId() { return pg.id(); }
@@ -319,7 +328,7 @@ final class BlobWriteMachine {
             boolean last = cell == stripes - 1;
             long sending = sendings.getAsLong();
             shard.sent(cell, sending, last);
-            out.add(new WriteAction.SendCell(new io.objectio.common.id.ShardId(pg.id(), blob, shard.index), cell, sending, shard.disk,
+            out.add(new WriteAction.SendCell(new ShardId(pg.id(), blob, shard.index), cell, sending, shard.disk,
                     shard.epoch, last, last && shard.index <= pg.scheme().m()));
         }
     }
@@ -333,11 +342,11 @@ final class BlobWriteMachine {
                 durable++;
             } else if (!shard.over()) {
                 open++;
-                grace = Math.max(grace, stall.graceNanos(shard.disk));
+                grace = Math.max(grace, waitedFor(shard) ? stall.graceNanos(shard.disk) : 0);
             }
         }
         int needed = pg.scheme().ackShards();
-        if (durable + open < needed) {
+        if (durable + open < (mendable ? layout.k() : needed)) {
             fail("only " + (durable + open) + " of " + pg.scheme().shardCount() + " shards of " + blob + " in " + pg.id()
                     + " can become durable, " + needed + " are needed" + reasons(), out);
         } else if (durable >= needed) {
@@ -348,22 +357,35 @@ final class BlobWriteMachine {
                 status = Status.DURABLE;
                 shards.stream().filter(shard -> !shard.over()).forEach(shard -> straggle(shard, out));
             }
-        } else if (quietEnds == Long.MAX_VALUE && ready > 0 && bytesInHand() && !lastTry) {
+        } else if (open == 0) {
+            status = Status.SHORT;
+        } else if (quietEnds == Long.MAX_VALUE && lowestUnacknowledged() < ready && !(bytesInHand() && lastTry)) {
             quietEnds = now + grace;
         }
     }
 
     /**
      * Nobody answered for a grace. If too few can become durable without the disks that are waited for, and calls say that none of these is there, the
-     * same bytes go elsewhere. Where no disk has answered it may be this gateway that is cut off.
+     * same bytes go elsewhere; once they are gone, k shards go on if a disk is there for another. Where no disk has answered it may be this gateway that is cut off.
      */
     private void leaveSilentDisks(List<WriteAction> out) {
-        List<ShardProgress> behind = shards.stream().filter(shard -> !shard.over() && shard.lowestUnacknowledged() < ready).toList();
-        long others = shards.stream().filter(shard -> shard.state != ShardProgress.State.LOST).count() - behind.size();
-        if (bytesInHand() && others > 0 && others < pg.scheme().ackShards()
-                && behind.stream().allMatch(shard -> health.suspect(shard.disk))) {
+        List<ShardProgress> behind = shards.stream().filter(this::waitedFor).toList();
+        List<DiskId> others = disks(shard -> shard.state != ShardProgress.State.LOST && !waitedFor(shard));
+        boolean anotherWay = bytesInHand()
+                ? !others.isEmpty() && behind.stream().allMatch(shard -> health.suspect(shard.disk))
+                : others.size() == layout.k() && behind.stream().allMatch(shard -> health.silent(shard.disk)) && diskToSpare(others);
+        if (others.size() < pg.scheme().ackShards() && anotherWay) {
             behind.forEach(shard -> lose(shard, "answers nothing", true, out));
         }
+    }
+
+    private boolean waitedFor(ShardProgress shard) { return !shard.over() && shard.lowestUnacknowledged() < ready; }
+
+    private List<DiskId> disks(Predicate<ShardProgress> which) { return shards.stream().filter(which).map(shard -> shard.disk).toList(); }
+
+    private boolean diskToSpare(List<DiskId> used) {
+        return mapAtStart.disks().stream().map(DiskRow::id)
+                .anyMatch(disk -> mapAtStart.writable(disk) && !used.contains(disk) && !health.suspect(disk));
     }
 
     /** The blob goes on without this shard; if all of it is on its way it may still land. */
@@ -387,11 +409,12 @@ final class BlobWriteMachine {
         boolean begun = shard.next > 0;
         boolean allOnTheirWay = shard.sentLast && !shard.mustResend;
         shard.lost(why);
+        mendable = !bytesInHand() && diskToSpare(disks(other -> other.state != ShardProgress.State.LOST || (suspect && other == shard)));
         if (suspect) {
             out.add(new WriteAction.Suspect(shard.disk, why));
         }
         if (begun && !allOnTheirWay) {
-            out.add(new WriteAction.Abandon(shard.disk, new io.objectio.common.id.ShardId(pg.id(), blob, shard.index)));
+            out.add(new WriteAction.Abandon(shard.disk, new ShardId(pg.id(), blob, shard.index)));
         }
     }
 
@@ -417,5 +440,4 @@ final class BlobWriteMachine {
             out.add(new WriteAction.ReleaseStripe(blob, released));
         }
     }
-
 }

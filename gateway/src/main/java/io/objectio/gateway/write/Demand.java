@@ -23,7 +23,7 @@ public sealed interface Demand {
         }
     }
 
-    /** Meta finds too few good shards: make these anew on other disks, from what can be read, and say where they are. */
+    /** Blobs have too few good shards for a commit: make enough of these anew, from what can be read, and say where they are. */
     record Rebuild(List<Mend> blobs) implements Demand {
         public Rebuild { blobs = List.copyOf(blobs); }
     }

@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Writes the bytes of one PUT or part: cuts them in blobs, takes a placement group for each, runs a {@link BlobWriteMachine} for each, tries a
@@ -29,7 +31,8 @@ import java.util.function.Predicate;
  *
  * <pre>
  *  WRITING    -> COMMITTING  all blobs durable
- *             -> ENDED       a blob cannot be made durable and its bytes are gone, no group, no session, or the body failed: blobs given up
+ *             -> REBUILDING  all blobs are written, and some have only k shards
+ *             -> ENDED       a blob has fewer than k shards or no try left, no group, no session, or the body failed: blobs given up
  *  COMMITTING -> ENDED       meta answered (Refused: blobs given up), or it is not known what meta did: blobs given up, which meta
  *                            refuses for those that a row names
  *             -> REBUILDING  meta finds too few good shards
@@ -66,7 +69,7 @@ public final class ObjectWriteMachine {
         private int tries = 1;
         private Optional<BlobSums> sums = Optional.empty();
         private final Map<Integer, WrittenBlob.Place> rebuilt = new TreeMap<>();
-        private final Set<Integer> condemnedByMeta = new HashSet<>();
+        private final Set<Integer> countedOut = new HashSet<>();
         private final Set<Integer> committed = new HashSet<>();
 
         Piece(long offset, long length, BlobWriteMachine machine) {
@@ -77,10 +80,18 @@ public final class ObjectWriteMachine {
 
         List<WrittenBlob.Place> places() {
             Map<Integer, WrittenBlob.Place> places = new TreeMap<>();
-            machine.durable().stream().filter(place -> !condemnedByMeta.contains(place.index()))
+            machine.durable().stream().filter(place -> !countedOut.contains(place.index()))
                     .forEach(place -> places.put(place.index(), place));
             places.putAll(rebuilt);
             return List.copyOf(places.values());
+        }
+
+        /** What is not durable of a blob that has too few shards to be committed. */
+        Stream<ShardId> lacking() {
+            return machine.status() != BlobWriteMachine.Status.SHORT || places().size() >= machine.pg().scheme().ackShards()
+                    ? Stream.empty()
+                    : IntStream.range(0, machine.pg().slots().size()).filter(index -> !machine.isDurable(index))
+                            .mapToObj(index -> new ShardId(machine.pgId(), machine.blob(), index));
         }
 
         WrittenBlob written() {
@@ -267,7 +278,7 @@ public final class ObjectWriteMachine {
             List<Integer> indexes = wanted.get(piece.machine.blob());
             if (indexes != null) {
                 mends.add(new Demand.Mend(piece.written(), indexes));
-                piece.condemnedByMeta.addAll(indexes);
+                piece.countedOut.addAll(indexes);
                 indexes.forEach(piece.rebuilt::remove);
             }
         }
@@ -279,7 +290,7 @@ public final class ObjectWriteMachine {
         if (piece.committed.contains(index)) {
             return;
         }
-        piece.machine.durable().stream().filter(place -> place.index() == index && !piece.condemnedByMeta.contains(index))
+        piece.machine.durable().stream().filter(place -> place.index() == index && !piece.countedOut.contains(index))
                 .forEach(place -> {
                     piece.committed.add(index);
                     out.add(new WriteAction.Arrived(new ShardId(piece.machine.pgId(), piece.machine.blob(), index), place.disk(),
@@ -312,7 +323,7 @@ public final class ObjectWriteMachine {
             }
         }
         long covered = pieces.isEmpty() ? 0 : pieces.getLast().offset + pieces.getLast().length;
-        long open = pieces.stream().filter(piece -> piece.machine.status() != BlobWriteMachine.Status.DURABLE).count();
+        long open = pieces.stream().filter(piece -> piece.machine.status() == BlobWriteMachine.Status.OPEN).count();
         boolean headDone = pieces.isEmpty() || pieces.getLast().machine.allStripesReady();
         if (covered < length) {
             if (headDone && open < MAX_OPEN_BLOBS) {
@@ -324,7 +335,12 @@ public final class ObjectWriteMachine {
                 });
             }
         } else if (open == 0) {
-            askForCommit();
+            List<ShardId> lacking = pieces.stream().flatMap(Piece::lacking).toList();
+            if (lacking.isEmpty()) {
+                askForCommit();
+            } else {
+                mend(lacking, out);
+            }
         }
     }
 

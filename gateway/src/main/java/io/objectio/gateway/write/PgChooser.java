@@ -138,7 +138,7 @@ public final class PgChooser {
         long answering = pg.slots().stream().map(Slot::current).filter(disk -> map.writable(disk) && !health.suspect(disk)).count();
         return within(bound, pg, map, health)
                 .or(() -> answering < pg.scheme().ackShards()
-                        ? within(new SpreadBound(bound.level(), bound.most() + 1), pg, map, health)
+                        ? within(bound.loosened(), pg, map, health)
                         : Optional.empty())
                 .orElse(choice);
     }

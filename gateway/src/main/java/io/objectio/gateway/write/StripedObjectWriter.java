@@ -88,7 +88,7 @@ public final class StripedObjectWriter implements ObjectWriter, AutoCloseable {
     StripedObjectWriter(MetaClient meta, OsdClient osds, ErasureCodecs codecs, StripeMemory memory, WriteLimits limits, Clock clock,
             Ticker ticker, Scheduler scheduler, RandomSource random, Duration memoryWait) {
         this.parts = new Parts(meta, osds, codecs, memory, new Semaphore(memory.slowFills(), true), new PgChooser(random), limits,
-                new ShardRebuilder(meta, osds, codecs, memory, limits, Waiting.PLAIN),
+                new ShardRebuilder(meta, osds, codecs, memory, limits, scheduler, Waiting.PLAIN),
                 new BackgroundCalls(meta), clock, ticker, scheduler, memoryWait);
         this.small = new SmallWrites(parts);
     }

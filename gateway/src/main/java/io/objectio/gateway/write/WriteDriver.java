@@ -3,9 +3,7 @@ package io.objectio.gateway.write;
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.BlobId;
-import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
-import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Scheduler;
 import io.objectio.common.time.Ticker;
 import io.objectio.gateway.cluster.OsdClient;
@@ -173,7 +171,7 @@ public final class WriteDriver {
                     blobs.put(to, renamed);
                 }
             }
-            case WriteAction.Abandon(var disk, var shard) -> abandon(disk, shard);
+            case WriteAction.Abandon(var disk, var shard) -> around.osds().abandon(disk, shard, cellDeadline);
             case WriteAction.RefreshMap() -> around.refreshMap(map -> post(() -> machine.mapRefreshed(map, now())));
             case WriteAction.Suspect(var disk, var cause) -> around.osds().suspect(disk, cause);
             case WriteAction.Straggled(var disk) -> around.osds().straggled(disk);
@@ -183,14 +181,6 @@ public final class WriteDriver {
             case WriteAction.Settled(var blob) -> around.blobDone(blob);
             case WriteAction.Left(var pg) -> around.groupLeft(pg);
         }
-    }
-
-    private void abandon(DiskId disk, ShardId shard) {
-        CompletableFuture<?> _ = around.osds().call(new OsdRequest.AbandonShard(disk, shard), cellDeadline).whenComplete((_, failure) -> {
-            if (failure != null) {
-                log.debug("abandon not answered shard={} disk={} cause={}", shard, disk, failure.toString());
-            }
-        });
     }
 
     private void send(WriteAction.SendCell send) {

@@ -146,7 +146,7 @@ class BlobWriteMachineTest {
     }
 
     @Test
-    void twoSilentDisksAreWaitedForWhereTheBytesAreGone() {
+    void twoDisksThatAreOnlySuspectAreWaitedForWhereTheBytesAreGone() {
         BlobWriteMachine machine = machine(3L * STRIPE);
         machine.stripeReady(now, out);
         sends().forEach(send -> answer(machine, send.shard().index(), new CellOutcome.Received()));

@@ -88,4 +88,18 @@ class StalledShardTest {
         answer(machine, 0, 0, 0, 1, 2, 3, 4);
         assertThat(machine.nextWake()).isEqualTo(2000 * MILLI);
     }
+
+    @Test
+    void twoSilentDisksAreWaitedForWhereNoOtherIsThere() {
+        BlobWriteMachine machine = withOneStripeOf(8);
+        answer(machine, 0, 0, 0, 1, 2, 3, 4, 5);
+        machine.stripeReady(0, out);
+        answer(machine, 1, 0, 0, 1, 2, 3);
+        health.silent.addAll(Set.of(TestCluster.disk(5), TestCluster.disk(6)));
+
+        machine.tick(10_000 * MILLI, out);
+
+        assertThat(machine.status()).isEqualTo(BlobWriteMachine.Status.OPEN);
+        assertThat(out).noneMatch(WriteAction.Abandon.class::isInstance);
+    }
 }

@@ -90,7 +90,7 @@ final class SimGateway implements WriteDriver.Surroundings, MetaClient {
         this.reader = new ShardedObjectReader(this, osds, codecs, decodeMemory, new LoggedFindings(),
                 new ReadLimits(2, 1 << 20, 16 << 20, Duration.ofSeconds(1), Duration.ofMillis(100), Duration.ofMillis(1)), time, time,
                 pump::accept);
-        this.rebuilder = new ShardRebuilder(this, osds, codecs, memory, limits, pump::accept);
+        this.rebuilder = new ShardRebuilder(this, osds, codecs, memory, limits, time, pump::accept);
     }
 
     StripeMemory memory() { return memory; }
