@@ -212,6 +212,9 @@ class KnownDamageTest {
     private List<Long> missing() throws Exception {
         List<Long> missing = status().missing();
         assertThat(((AdminResponse.ClusterStatus) store.ask(new AdminRequest.GetClusterStatus())).missing()).isEqualTo(missing);
+        int worst = status().lost() > 0 ? 3 : IntStream.range(0, 3).filter(lacking -> missing.get(lacking) > 0).max().orElse(0);
+        assertThat(((AdminResponse.TopologyIs) store.ask(new AdminRequest.GetTopology())).survival().spares().reads()).as("disks to spare")
+                .isEqualTo(2 - worst);
         return missing;
     }
 }

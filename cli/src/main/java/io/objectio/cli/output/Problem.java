@@ -31,6 +31,12 @@ record Problem(boolean urgent, String what, String next) {
         status.osds().stream().filter(osd -> osd.state() == OsdState.DOWN).map(osd -> down(osd, status)).forEach(problems::add);
         status.disks().stream().filter(disk -> isUp(status, disk)).flatMap(disk -> disk(disk, status).stream()).forEach(problems::add);
         missing(status).ifPresent(problems::add);
+        if (status.exposed() > 0) {
+            problems.add(new Problem(false,
+                    "Too many shards of " + Units.counted(status.exposed(), "object")
+                            + " share a host, rack or datacenter: without it there would be too few to read.",
+                    "repair spreads them as soon as other disks take shards: objectio-cli repair status; before you stop anything: cluster ok-to-stop"));
+        }
         if (status.repairPaused()) {
             problems.add(new Problem(false, "Repair is paused: shards that are lost are not made anew.", "objectio-cli repair resume"));
         }

@@ -39,6 +39,9 @@ public record RepairStatusView(RepairStatus status, boolean live) implements Vie
         } else if (status.throttleBytesPerSecond() > 0) {
             lines.add("Limit:      " + Units.bytes(status.throttleBytesPerSecond()) + "/s, set by repair throttle");
         }
+        if (!wide && status.misplaced() > 0) {
+            lines.add("Misplaced:  " + Units.counted(status.misplaced(), "shard") + " still to be moved");
+        }
         for (RepairPass pass : status.passes()) {
             lines.add("Pass " + pass.number() + ":     " + pass.scope() + ", " + Units.count(pass.blobs()) + " blobs read, "
                     + Units.count(pass.repaired()) + " shards repaired"

@@ -45,7 +45,7 @@ class ClusterStatusTest {
         }
         return new AdminResponse.ClusterStatus("0123", osds, disks, new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5, members), 16,
                 16,
-                0, 3, 1234, 45_200_000_000L, missing, lost, repairPaused, removalStopped, false, 0);
+                0, 3, 1234, 45_200_000_000L, missing, lost, repairPaused, removalStopped, false, 0, 0);
     }
 
     private static List<AdminResponse.Osd> allUp() {
@@ -165,24 +165,30 @@ class ClusterStatusTest {
         assertThat(console.out).contains("RED", "Writes are refused: 4 disks take shards");
     }
 
-    private int statusOfWellNodes(long lacking, boolean noRepairManager, int crowdedGroups) {
+    private int statusOfWellNodes(long lacking, boolean noRepairManager, int crowdedGroups, long exposed) {
         AdminResponse.ClusterStatus well = cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, lacking, 0L), 0);
         return status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), well.meta(), 16, 16, 0, 3, 1234, 1000,
-                well.missing(), 0, false, Optional.empty(), noRepairManager, crowdedGroups));
+                well.missing(), 0, false, Optional.empty(), noRepairManager, crowdedGroups, exposed));
     }
 
     @Test
     void aClusterThatCannotHealIsNotWell() {
-        assertThat(statusOfWellNodes(0, true, 0)).isEqualTo(8);
+        assertThat(statusOfWellNodes(0, true, 0, 0)).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "No repair manager is in touch");
 
-        statusOfWellNodes(5, true, 0);
+        statusOfWellNodes(5, true, 0, 0);
         assertThat(console.out).contains("they are rebuilt once a repair manager runs");
     }
 
     @Test
+    void objectsThatWouldNotSurviveAHostAreNotWell() {
+        assertThat(statusOfWellNodes(0, false, 0, 30)).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "Too many shards of 30 objects share a host", "cluster ok-to-stop");
+    }
+
+    @Test
     void crowdedGroupsAreWorthANote() {
-        assertThat(statusOfWellNodes(0, false, 12)).isZero();
+        assertThat(statusOfWellNodes(0, false, 12, 0)).isZero();
         assertThat(console.out).contains("Note:       Shards of 12 groups share hosts", "cluster rebalance start");
     }
 
@@ -213,6 +219,6 @@ class ClusterStatusTest {
 
     private void statusWith(AdminResponse.MetaStatus meta) {
         status(new AdminResponse.ClusterStatus("0123", allUp(), eightDisks(DiskState.HEALTHY), meta, 16, 16, 0, 3, 1234, 1000,
-                List.of(1500L, 0L, 0L), 0, false, Optional.empty(), false, 0));
+                List.of(1500L, 0L, 0L), 0, false, Optional.empty(), false, 0, 0));
     }
 }

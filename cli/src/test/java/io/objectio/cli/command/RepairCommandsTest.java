@@ -242,4 +242,13 @@ class RepairCommandsTest {
         }
         assertThat(repairObject(false, gone)).isEqualTo(9);
     }
+
+    @Test
+    void emptyQueueDoesNotHideShardsThatHaveToMove() {
+        console.store.answer(new AdminRequest.GetRepairStatus(), new RepairStatus(false, 0, 0, 0, 0, Optional.empty(), "",
+                List.of(7L, 0L, 0L), 0, 0, 0, 60, 0, 1, 0, 0, List.of(), List.of()));
+
+        assertThat(console.ask("repair", "status")).isZero();
+        assertThat(console.out).endsWith("Misplaced:  60 shards still to be moved\n");
+    }
 }

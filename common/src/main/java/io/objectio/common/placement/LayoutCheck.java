@@ -9,11 +9,14 @@ import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.PgId;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -25,13 +28,22 @@ import java.util.function.ToLongFunction;
 public final class LayoutCheck {
     private final ClusterMap map;
     private final CodingScheme scheme;
-    private final ToLongFunction<PgId> objects;
+    private final List<Holding> holdings;
 
-    /** objects: how many a group has; one without any cannot lose them. */
-    public LayoutCheck(ClusterMap map, CodingScheme scheme, ToLongFunction<PgId> objects) {
+    /** Objects whose shards lie in the same places. shardsLeft: with the disks as a map has them. */
+    public record Holding(PgRow pg, long objects, ToIntFunction<ClusterMap> shardsLeft) {}
+
+    /** Of the shards as they lie. */
+    public LayoutCheck(ClusterMap map, CodingScheme scheme, List<Holding> holdings) {
         this.map = map;
         this.scheme = scheme;
-        this.objects = objects;
+        this.holdings = holdings.stream().filter(holding -> holding.objects() > 0).toList();
+    }
+
+    /** As if every shard were where its group says. objects: how many a group has; one without any cannot lose them. */
+    public LayoutCheck(ClusterMap map, CodingScheme scheme, ToLongFunction<PgId> objects) {
+        this(map, scheme,
+                map.pgs().stream().map(pg -> new Holding(pg, objects.applyAsLong(pg.id()), after -> shardsLeft(after, pg))).toList());
     }
 
     /**
@@ -39,8 +51,8 @@ public final class LayoutCheck {
      *
      * @param disks      lost, as far as they were there
      * @param unreadable groups with objects that have fewer than k shards left
-     * @param objects    in them
-     * @param shardsLeft that the worst group with objects has
+     * @param objects    that have so few
+     * @param shardsLeft that the worst object has
      * @param disksLeft  that take new shards
      * @param disksNeeded so many are needed for writes
      */
@@ -59,20 +71,19 @@ public final class LayoutCheck {
     /** These disks are gone. */
     public Outcome without(Predicate<DiskRow> lost) {
         ClusterMap after = map.withDisks(disk -> lost.test(disk) ? disk.withState(DiskState.AWAY) : disk);
-        int unreadable = 0;
+        Set<PgId> unreadable = new HashSet<>();
         long inThem = 0;
         int worst = scheme.shardCount();
-        for (PgRow pg : map.pgs()) {
-            long has = objects.applyAsLong(pg.id());
-            if (has > 0) {
-                int left = shardsLeft(after, pg);
-                worst = Math.min(worst, left);
-                unreadable += left < pg.scheme().k() ? 1 : 0;
-                inThem += left < pg.scheme().k() ? has : 0;
+        for (Holding holding : holdings) {
+            int left = holding.shardsLeft().applyAsInt(after);
+            worst = Math.min(worst, left);
+            if (left < holding.pg().scheme().k()) {
+                unreadable.add(holding.pg().id());
+                inThem += holding.objects();
             }
         }
         int disks = (int) map.disks().stream().filter(disk -> lost.test(disk) && map.there(disk.id())).count();
-        return new Outcome(disks, unreadable, inThem, worst, writable(after), scheme.ackShards());
+        return new Outcome(disks, unreadable.size(), inThem, worst, writable(after), scheme.ackShards());
     }
 
     /** For each level of domains the worst that can happen; the widest level first. */

@@ -193,7 +193,7 @@ final class AdminService implements AutoCloseable {
                 (int) writable,
                 (int) degraded, counts.buckets(), counts.objects(), counts.bytes(), counts.missing(), counts.lost(),
                 reader.repairSettings().paused(), reader.removalStopped(), heartbeats.ledForATimeout(ticker.nanos()) && desk.workers() == 0,
-                RebalancePlanner.crowdedGroups(map, reader.slotBytes(map)));
+                RebalancePlanner.crowdedGroups(map, reader.slotBytes(map)), reader.spread(map).exposedObjects());
     }
 
     private Message listUsers(MetaReader reader) {

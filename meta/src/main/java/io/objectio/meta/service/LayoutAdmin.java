@@ -7,7 +7,9 @@ import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
+import io.objectio.common.id.PgId;
 import io.objectio.common.placement.DrainPlanner;
+import io.objectio.common.placement.LayoutCheck;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.Counts;
 import io.objectio.meta.state.MetaReader;
@@ -120,7 +122,9 @@ final class LayoutAdmin {
         List<DrainPlanner.Move> moves = DrainPlanner.plan(map, leaving);
         Counts counts = reader.counts();
         long bytes = moves.stream().mapToLong(move -> load(counts, move).bytes() / TopologyAdmin.SCHEME.k()).sum();
-        AdminResponse.Survival after = TopologyAdmin.survival(DrainPlanner.after(map, moves, leaving), counts);
+        Map<PgId, Long> objects = reader.spread(map).objectsByGroup();
+        AdminResponse.Survival after = TopologyAdmin.survival(
+                new LayoutCheck(DrainPlanner.after(map, moves, leaving), TopologyAdmin.SCHEME, pg -> objects.getOrDefault(pg, 0L)));
         return new DrainPlan(osd, disks.stream().map(disk -> shown.apply(reader, disk)).toList(),
                 disks.stream().mapToLong(disk -> reader.shardsOn(map, disk.id())).sum(), bytes,
                 (int) moves.stream().map(DrainPlanner.Move::pg).distinct().count(), map.pgs().size(),

@@ -4,8 +4,6 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
-import io.objectio.common.placement.SpreadBound;
-import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RepairSettings;
 import io.objectio.meta.state.Counts;
@@ -83,24 +81,9 @@ final class RepairAdmin {
         return new AdminResponse.RepairStatus(settings.paused(), settings.bytesPerSecond(), queue, Math.min(queue, view.inFlight()),
                 view.completed(),
                 eta, RepairReason.of(reader, map, counts, view, waiting), counts.missing(), counts.lost(),
-                moving,
-                (int) waiting,
-                misplaced(reader, map, counts),
+                moving, (int) waiting, reader.spread(map).misplacedShards(),
                 view.findings(), view.workers(), view.speed().bytes(), view.speed().shards(), rates(map, view),
                 view.passes().stream().map(RepairAdmin::told).toList());
-    }
-
-    /** Shards on other disks than their group says, and those of which a failure domain holds more than could be spared. */
-    private static long misplaced(MetaReader reader, ClusterMap map, Counts counts) {
-        SpreadBounds bounds = new SpreadBounds(map);
-        long misplaced = 0;
-        for (PgRow pg : map.pgs()) {
-            List<DiskRow> disks = pg.slots().stream().flatMap(slot -> map.disk(slot.current()).stream()).toList();
-            SpreadBound bound = bounds.of(pg.scheme());
-            misplaced += reader.losses(map, pg).stream().mapToLong(loss -> loss.elsewhere() * loss.pairs()).sum();
-            misplaced += bound.excess(disks) * Optional.ofNullable(counts.groups().get(pg.id())).map(Counts.Load::blobs).orElse(0L);
-        }
-        return misplaced;
     }
 
     private static AdminResponse.RepairPass told(PassesUnderWay.Seen seen) {

@@ -3,7 +3,6 @@ package io.objectio.meta.service;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.placement.LayoutCheck;
-import io.objectio.meta.state.Counts;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.meta.MetaError;
@@ -33,11 +32,11 @@ final class TopologyAdmin {
     Message topology(MetaReader reader) {
         ClusterMap map = cache.map(reader);
         return new AdminResponse.TopologyIs(map.osds(),
-                map.disks().stream().filter(disk -> Superseded.by(map, disk).isEmpty()).toList(), survival(map, reader.counts()));
+                map.disks().stream().filter(disk -> Superseded.by(map, disk).isEmpty()).toList(),
+                survival(new LayoutCheck(map, SCHEME, reader.spread(map).holdings(reader.damagedBlobs(map, desk.openFindings())))));
     }
 
-    static AdminResponse.Survival survival(ClusterMap map, Counts counts) {
-        LayoutCheck check = new LayoutCheck(map, SCHEME, pg -> counts.groups().getOrDefault(pg, new Counts.Load(0, 0)).blobs());
+    static AdminResponse.Survival survival(LayoutCheck check) {
         return new AdminResponse.Survival(check.spares(), check.levels(), check.obstacle());
     }
 

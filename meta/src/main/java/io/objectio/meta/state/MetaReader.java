@@ -161,6 +161,8 @@ public final class MetaReader implements AutoCloseable {
                 Collectors.mapping(loss -> loss.judged(map, map.pg(loss.pg()).orElseThrow()), Collectors.toList())));
     }
 
+    public ShardSpread spread(ClusterMap map) { return new ShardSpread(view, map); }
+
     /** A blob that lacks shards. */
     public record Gone(BlobId blob, int gone, int owners) {}
 

@@ -98,6 +98,8 @@ public record Slots(int missing, int settled, List<At> elsewhere) {
         return elsewhere(index).map(At::disk).orElse(settled(index) ? slot.current() : slot.previous().orElse(slot.current()));
     }
 
+    Slots without(int slot) { return new Slots(missing | 1 << slot, settled, elsewhere); }
+
     Slots withoutSettled(int slot) { return new Slots(missing, settled & ~(1 << slot), elsewhere); }
 
     boolean settled(int slot) { return (settled >>> slot & 1) != 0; }

@@ -60,11 +60,11 @@ public sealed interface AdminResponse extends Message {
     /**
      * missing.get(n): blobs (as owners count them) with n shards missing, n = 0..m; lost: with fewer than k good. removalStopped: why nothing is
      * removed; empty where removal goes on. noRepairManager: the leader has heard of none for a while. crowdedGroups: whose shards a rebalance would
-     * put further apart.
+     * put further apart. exposed: objects that have all shards, and more than m in one failure domain though the disks allow better.
      */
     record ClusterStatus(String cluster, List<Osd> osds, List<Disk> disks, MetaStatus meta, int placementGroups, int writableGroups,
             int degradedGroups, long buckets, long objects, long bytes, List<Long> missing, long lost, boolean repairPaused,
-            Optional<String> removalStopped, boolean noRepairManager, int crowdedGroups) implements AdminResponse {
+            Optional<String> removalStopped, boolean noRepairManager, int crowdedGroups, long exposed) implements AdminResponse {
         public ClusterStatus {
             osds = List.copyOf(osds);
             disks = List.copyOf(disks);

@@ -346,7 +346,7 @@ final class AdminCodecs {
         out.i32(status.placementGroups()).i32(status.writableGroups()).i32(status.degradedGroups()).i64(status.buckets())
                 .i64(status.objects()).i64(status.bytes()).list(status.missing(), Fields::putLong).i64(status.lost())
                 .bool(status.repairPaused()).optional(status.removalStopped(), FieldWriter::text).bool(status.noRepairManager())
-                .i32(status.crowdedGroups());
+                .i32(status.crowdedGroups()).i64(status.exposed());
     }
 
     private static ClusterStatus getCluster(FieldReader in) {
@@ -364,7 +364,7 @@ final class AdminCodecs {
         long lost = in.i64();
         boolean repairPaused = in.bool();
         return new ClusterStatus(cluster, osds, disks, meta, placementGroups, writableGroups, degradedGroups, buckets, objects, bytes,
-                missing, lost, repairPaused, in.optional(FieldReader::text), in.bool(), in.i32());
+                missing, lost, repairPaused, in.optional(FieldReader::text), in.bool(), in.i32(), in.i64());
     }
 
     static void putCursor(FieldWriter out, ObjectCursor cursor) {

@@ -102,7 +102,7 @@ final class MessageTypes {
     static final int LIST_OSDS = 0x0501;
     static final int LIST_DISKS = 0x0502;
     static final int GET_META_STATUS = 0x050c;
-    static final int GET_CLUSTER_STATUS = 0x050d;
+    static final int GET_CLUSTER_STATUS = 0x050e;
     static final int VERIFY_OBJECT = 0x050a;
     static final int VERIFY_FULL = 0x0506;
     static final int RECONCILE = 0x0509;
@@ -141,7 +141,7 @@ final class MessageTypes {
     static final int OSDS_ARE = 0x0601;
     static final int DISKS_ARE = 0x0602;
     static final int META_STATUS = 0x060c;
-    static final int CLUSTER_STATUS = 0x060d;
+    static final int CLUSTER_STATUS = 0x060e;
     static final int OBJECT_VERIFIED = 0x060a;
     static final int VERIFIED_PAGE = 0x0606;
     static final int RECONCILED = 0x0609;

@@ -229,7 +229,7 @@ final class Samples {
                 new AdminRequest.ListUsers(), new AdminResponse.OsdsAre(List.of(OSD)), new AdminResponse.DisksAre(List.of(ADMIN_DISK)),
                 META,
                 new AdminResponse.ClusterStatus("cluster", List.of(OSD), List.of(ADMIN_DISK), META, 64, 60, 4, 2, 1000, 1 << 30,
-                        List.of(998L, 2L, 0L), 0, true, Optional.of("generation 2"), true, 7),
+                        List.of(998L, 2L, 0L), 0, true, Optional.of("generation 2"), true, 7, 30),
                 new AdminResponse.ObjectVerified("photos", "a", 5, 4, 2,
                         List.of(new AdminResponse.VerifiedShard(0, 5, AdminResponse.ShardHealth.CORRUPT, 1, 2, "osd1", "disk", "detail")),
                         Optional.of(new ObjectCursor(new InstanceId(1, 2), 3, 5, 1))),
