@@ -179,6 +179,12 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof DecoderException && cause.getCause() instanceof SSLException unbelieved) {
+            if (!caller && !open && String.valueOf(unbelieved.getCause()).contains("Alert: user_canceled")) {
+                // its farewell is not encrypted, as it had no answer of ours yet; the JDK tells that by words alone
+                log.info("event=handshake-abandoned peer={} reason=\"it left before TLS was set up\"", context.channel().remoteAddress());
+                close(context.channel(), "the other side gave up");
+                return;
+            }
             String reason = "no TLS with " + context.channel().remoteAddress() + ": " + unbelieved.getMessage();
             log.warn("event=tls-refused peer={} reason=\"{}\"", context.channel().remoteAddress(), unbelieved.getMessage());
             refused = caller ? reason : null;

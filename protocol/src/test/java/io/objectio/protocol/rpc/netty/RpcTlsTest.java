@@ -2,6 +2,10 @@ package io.objectio.protocol.rpc.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
@@ -18,6 +22,9 @@ import io.objectio.protocol.rpc.RpcPeer;
 import io.objectio.protocol.rpc.handshake.Credential;
 import io.objectio.protocol.rpc.handshake.CredentialLookup;
 import io.objectio.protocol.rpc.handshake.Identity;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +34,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Who gets through to a metadata node's port under TLS, and who does not (D18). */
 class RpcTlsTest {
@@ -129,5 +139,32 @@ class RpcTlsTest {
         Path wrong = Files.writeString(directory.resolve("wrong.crt"), other.certificate());
         assertThat(failure(Optional.of(RpcTls.ofClient(wrong)), Identity.client("KEY"), ACCOUNT)).as("a server that is not believed")
                 .hasMessageContaining("TLS").extracting(RpcException::code).isEqualTo(RpcException.Code.REFUSED);
+    }
+
+    @Test
+    void callerThatLeftWhileThisProcessStoodStillIsNotCalledRefused() throws Exception {
+        SSLEngine caller = SSLContext.getDefault().createSSLEngine();
+        caller.setUseClientMode(true);
+        ByteBuffer sent = ByteBuffer.allocate(1 << 16);
+        caller.wrap(ByteBuffer.allocate(0), sent);
+        caller.closeOutbound();
+        caller.wrap(ByteBuffer.allocate(0), sent);
+        CompletableFuture<String> first = new CompletableFuture<>();
+        AppenderBase<ILoggingEvent> lines = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent line) { first.complete(line.getMessage()); }
+        };
+        lines.start();
+        Logger log = (Logger) LoggerFactory.getLogger(FrameChannel.class);
+        log.setLevel(Level.INFO);
+        log.addAppender(lines);
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.address().getPort())) {
+            socket.getOutputStream().write(sent.array(), 0, sent.position());
+
+            assertThat(first.get(20, TimeUnit.SECONDS)).contains("handshake-abandoned");
+        } finally {
+            log.detachAppender(lines);
+            log.setLevel(null);
+        }
     }
 }
