@@ -191,7 +191,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
         <configuration>
-          <argLine>${objectio.jvm} ${objectio.unitJvm} -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
+          <!-- Three test classes at a time may each have eight disks in memory: 1 GiB ran out. -->
+          <argLine>${objectio.jvm} ${objectio.unitJvm} -Xmx2g -XX:+EnableDynamicAgentLoading</argLine>
           <properties>
             <configurationParameters>${objectio.parallel}</configurationParameters>
           </properties>

@@ -2,6 +2,7 @@ package io.objectio.common.time;
 
 import java.security.SecureRandom;
 import java.util.Random;
+import java.util.SplittableRandom;
 
 /** Randomness through the door: secure in service, seeded in tests. */
 public interface RandomSource {
@@ -35,6 +36,17 @@ public interface RandomSource {
 
     static RandomSource seeded(long seed) {
         Random random = new Random(seed);
-        return random::nextLong;
+        return new RandomSource() {
+            @Override
+            public long nextLong() { return random.nextLong(); }
+
+            /** Tests ask for gigabytes, and each number of a Random is an atomic operation. */
+            @Override
+            public byte[] bytes(int count) {
+                byte[] bytes = new byte[count];
+                new SplittableRandom(nextLong()).nextBytes(bytes);
+                return bytes;
+            }
+        };
     }
 }

@@ -1,6 +1,6 @@
 package io.objectio.it.cluster;
 
-import java.util.Random;
+import java.util.SplittableRandom;
 
 /** Bytes that a test can make again from (key, length), so that it need not keep what it wrote. */
 public final class Deterministic {
@@ -8,7 +8,7 @@ public final class Deterministic {
 
     public static byte[] bytes(String key, int length) {
         byte[] bytes = new byte[length];
-        new Random(key.hashCode() * 31L + length).nextBytes(bytes);
+        new SplittableRandom(key.hashCode() * 31L + length).nextBytes(bytes);
         return bytes;
     }
 }

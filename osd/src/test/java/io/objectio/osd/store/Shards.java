@@ -12,7 +12,7 @@ import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Random;
+import java.util.SplittableRandom;
 
 /** Shards for tests: ids by a number, bytes by a seed. */
 public final class Shards {
@@ -24,7 +24,7 @@ public final class Shards {
 
     public static ByteBuffer bytes(long seed, int length) {
         byte[] bytes = new byte[length];
-        new Random(seed).nextBytes(bytes);
+        new SplittableRandom(seed).nextBytes(bytes);
         return ByteBuffer.allocateDirect(length).put(bytes).flip();
     }
 
