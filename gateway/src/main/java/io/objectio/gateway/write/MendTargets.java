@@ -36,8 +36,7 @@ final class MendTargets {
         SpreadBound bound = SpreadBound.of(map.disks(), pg.scheme());
         Predicate<Candidate> doubtful = one -> failed.contains(one.disk().id()) || health.suspect(one.disk().id());
         Predicate<Candidate> ofAnotherSlot = one -> !one.own() && pg.names(one.disk().id());
-        Comparator<Candidate> better = Comparator.<Candidate, Boolean>comparing(doubtful::test)
-                .thenComparing(one -> health.suspect(one.disk().id()))
+        Comparator<Candidate> better = Comparator.<Candidate, Boolean>comparing(one -> health.suspect(one.disk().id()))
                 .thenComparing(one -> failed.contains(one.disk().id()))
                 .thenComparing(ofAnotherSlot::test)
                 .thenComparing(one -> !bound.allows(used, one.disk()))

@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.time.Ticker;
+import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.DevClusterProcess;
 import io.objectio.it.cluster.OperatorCli;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
@@ -50,5 +56,48 @@ class HostsFallSilentIT {
                 await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> load.verifyAll(client));
             }
         }
+    }
+
+    @ParameterizedTest(name = "killed: {0}")
+    @ValueSource(booleans = {false, true})
+    @DisplayName("S3, S4: an upload outlives one of three hosts, and the cluster is not called well until its shards are spread again")
+    void uploadUnderWayEndsWell(boolean killed) throws Exception {
+        byte[] bytes = Deterministic.bytes("large", 60 << 20);
+        try (DevClusterProcess cluster = DevClusterProcess.start(directory.resolve("cluster"), 1, "--meta", "1", "--osd", "3", "--disks",
+                "4");
+                S3Client client = cluster.clientWithoutRetries(0)) {
+            client.createBucket(request -> request.bucket(BUCKET));
+            assertThat(OperatorCli.run(cluster.data(), "repair", "pause").exitCode()).isZero();
+            Runnable fault = killed ? () -> cluster.kill("osd2") : () -> cluster.silence("osd2");
+
+            client.putObject(request -> request.bucket(BUCKET).key("large"),
+                    RequestBody.fromContentProvider(() -> halfWay(bytes, fault), bytes.length, "video/mp4"));
+
+            assertThat(cluster.data().resolve("gateway1/log")).content().contains("blob mended before its commit");
+            assertThat(OperatorCli.run(cluster.data(), "cluster", "status").out()).contains("Too many shards of 1 object share a host");
+            assertThat(OperatorCli.run(cluster.data(), "cluster", "topology").out()).contains("1 object of 1 group cannot be read");
+            if (killed) {
+                cluster.start("osd2");
+            } else {
+                cluster.wake("osd2");
+            }
+            assertThat(OperatorCli.run(cluster.data(), "repair", "resume").exitCode()).isZero();
+            await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> assertThat(OperatorCli.run(cluster.data(), "cluster", "status").out()).contains("GREEN"));
+            cluster.kill("osd1");
+            assertThat(client.getObjectAsBytes(request -> request.bucket(BUCKET).key("large")).asByteArrayUnsafe()).isEqualTo(bytes);
+        }
+    }
+
+    private static InputStream halfWay(byte[] bytes, Runnable fault) {
+        return new ByteArrayInputStream(bytes) {
+            @Override
+            public synchronized int read(byte[] into, int at, int length) {
+                if (pos < count / 2 && pos + length >= count / 2) {
+                    fault.run();
+                }
+                return super.read(into, at, length);
+            }
+        };
     }
 }
