@@ -1,10 +1,13 @@
 package io.objectio.it.fault;
 
+import static org.assertj.core.api.Assertions.linesOf;
+
 import io.objectio.it.cluster.DevClusterProcess;
 import io.objectio.standalone.dev.Balancer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -44,8 +47,14 @@ class RollingRestartIT {
                     IntStream.rangeClosed(1, 6).mapToObj(i -> "osd" + i), IntStream.rangeClosed(1, 2).mapToObj(i -> "gateway" + i))
                     .flatMap(names -> names).toList();
             RememberingLoad load = new RememberingLoad();
-            load.runDuring(client, CompletableFuture.runAsync(() -> restart(cluster, nodes)), cluster::text);
+            load.runDuring(client, CompletableFuture.runAsync(() -> restart(cluster, nodes)), () -> cluster.text() + refusals(cluster));
             load.verify(client, "after the restarts", cluster::text);
         }
+    }
+
+    /** The logs go with the folder. */
+    private static String refusals(DevClusterProcess cluster) {
+        return Stream.of("gateway1", "gateway2").flatMap(node -> linesOf(cluster.data().resolve(node).resolve("log")).stream())
+                .filter(line -> line.contains("request not served")).collect(Collectors.joining("\n", "\n", ""));
     }
 }
