@@ -1,6 +1,7 @@
 package io.objectio.protocol.rpc.netty;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -18,6 +19,7 @@ import io.objectio.protocol.wire.FrameHeader;
 import io.objectio.protocol.wire.WireException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,22 +52,20 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
 
     private static final Logger log = LoggerFactory.getLogger(FrameChannel.class);
 
-    private final ReceiveBuffer receive;
+    private final FrameReader reader;
     private final Handshake handshake;
     private final boolean caller;
     private final Side side;
-    private @Nullable FrameHeader head;
     private boolean open;
     private boolean closed;
     private @Nullable String refused;
     private String why = "the other side closed the connection";
 
-    FrameChannel(ReceiveBuffer receive, Handshake handshake, boolean caller, Side side) {
-        this.receive = receive;
+    FrameChannel(ByteBufAllocator allocator, Handshake handshake, boolean caller, Side side) {
+        this.reader = new FrameReader(allocator);
         this.handshake = handshake;
         this.caller = caller;
         this.side = side;
-        receive.want(FrameHeader.BYTES);
     }
 
     /** Is the handshake done? */
@@ -80,47 +80,25 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        receive.add((ByteBuf) message);
+        ByteBuf piece = (ByteBuf) message;
         try {
-            while (!closed && decodeOne(context)) {
-                // the next one
+            while (!closed && piece.isReadable()) {
+                reader.read(piece).ifPresent(frame -> take(context.channel(), frame));
             }
         } catch (WireException e) {
             log.warn("event=connection-damaged peer={} reason=\"{}\"", context.channel().remoteAddress(), e.getMessage());
             close(context.channel(), "damaged bytes came: " + e.getMessage());
+        } finally {
+            piece.release();
         }
     }
 
-    private boolean decodeOne(ChannelHandlerContext context) {
-        ByteBuf in = receive.readable();
-        FrameHeader current = head;
-        if (current == null) {
-            if (in.readableBytes() < FrameHeader.BYTES) {
-                receive.want(FrameHeader.BYTES);
-                return false;
-            }
-            current = FrameHeader.read(in.nioBuffer(in.readerIndex(), FrameHeader.BYTES));
-            if (!open && current.frameLength() > ReceiveBuffer.STRANGER_BYTES) {
-                throw new WireException("a frame of " + current.frameLength() + " bytes before the handshake was done");
-            }
-            head = current;
-        }
-        if (in.readableBytes() < current.frameLength()) {
-            receive.want(current.frameLength());
-            return false;
-        }
-        head = null;
-        ByteBuffer fields = in.nioBuffer(in.readerIndex() + FrameHeader.BYTES, current.fieldsLength());
-        current.checkFields(fields);
-        in.skipBytes(FrameHeader.BYTES + current.fieldsLength());
-        Payload payload = receive.cut(current.payloadLength());
-        receive.want(FrameHeader.BYTES);
+    private void take(Channel channel, FrameReader.Frame frame) {
         if (open) {
-            side.frame(current, fields, payload);
+            side.frame(frame.header(), frame.fields(), frame.payload());
         } else {
-            shake(context.channel(), current, fields, payload);
+            shake(channel, frame.header(), frame.fields(), frame.payload());
         }
-        return true;
     }
 
     private void shake(Channel channel, FrameHeader header, ByteBuffer fields, Payload payload) {
@@ -139,7 +117,7 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
             }
             case Outcome.Proven proven -> {
                 open = true;
-                receive.proven();
+                reader.proven();
                 side.opened(proven);
             }
             case Outcome.Refused(var reason) -> {
@@ -163,30 +141,28 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelReadComplete(ChannelHandlerContext context) { receive.idle(); }
-
-    @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) { side.writable(); }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         closed = true;
         open = false;
-        receive.close();
+        reader.close();
         side.closed(refused, why);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof DecoderException && cause.getCause() instanceof SSLException unbelieved) {
-            if (!caller && !open && String.valueOf(unbelieved.getCause()).contains("Alert: user_canceled")) {
-                // its farewell is not encrypted, as it had no answer of ours yet; the JDK tells that by words alone
+            if (!caller && !open && isPlainFarewell(unbelieved)) {
                 log.info("event=handshake-abandoned peer={} reason=\"it left before TLS was set up\"", context.channel().remoteAddress());
                 close(context.channel(), "the other side gave up");
                 return;
             }
-            String reason = "no TLS with " + context.channel().remoteAddress() + ": " + unbelieved.getMessage();
-            log.warn("event=tls-refused peer={} reason=\"{}\"", context.channel().remoteAddress(), unbelieved.getMessage());
+            // BoringSSL says "General OpenSslEngine problem" where a certificate was found wanting
+            String words = (unbelieved.getCause() instanceof CertificateException judged ? judged : unbelieved).getMessage();
+            String reason = "no TLS with " + context.channel().remoteAddress() + ": " + words;
+            log.warn("event=tls-refused peer={} reason=\"{}\"", context.channel().remoteAddress(), words);
             refused = caller ? reason : null;
             close(context.channel(), reason);
             return;
@@ -197,5 +173,11 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
             log.error("event=connection-failed peer={}", context.channel().remoteAddress(), cause);
         }
         close(context.channel(), "the connection broke: " + cause.getMessage());
+    }
+
+    /** A caller's farewell is not encrypted if it had no answer of ours yet. The JDK and BoringSSL tell that by words alone. */
+    private static boolean isPlainFarewell(SSLException failure) {
+        return String.valueOf(failure.getCause()).contains("Alert: user_canceled")
+                || String.valueOf(failure.getMessage()).contains("BAD_PACKET_LENGTH");
     }
 }

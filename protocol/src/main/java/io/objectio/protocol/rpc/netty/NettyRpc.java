@@ -126,17 +126,13 @@ public final class NettyRpc implements Rpc {
 
     private void prepare(Channel channel, ClientConnection connection) {
         transport.tune(channel);
-        ReceiveBuffer receive = new ReceiveBuffer(channel.alloc());
         Evidence evidence = Evidence.NONE;
         if (tls.isPresent()) {
             SslHandler handler = tls.get().calling(channel);
             channel.pipeline().addLast(handler);
             evidence = RpcTls.evidence(handler);
-        } else {
-            // what TLS reads it copies anyway
-            channel.config().setRecvByteBufAllocator(receive);
         }
-        channel.pipeline().addLast(new FrameChannel(receive, Handshake.calling(self, secret, evidence, random), true, connection));
+        channel.pipeline().addLast(new FrameChannel(channel.alloc(), Handshake.calling(self, secret, evidence, random), true, connection));
         connection.attach(channel);
     }
 

@@ -119,18 +119,14 @@ public final class NettyRpcServer implements AutoCloseable {
         }
         transport.tune(channel);
         var _ = connections.add(channel);
-        ReceiveBuffer receive = new ReceiveBuffer(channel.alloc());
         Evidence evidence = Evidence.NONE;
         if (tls.isPresent()) {
             SslHandler handler = tls.get().answering(channel, clients);
             channel.pipeline().addLast(handler);
             evidence = RpcTls.evidence(handler);
-        } else {
-            // what TLS reads it copies anyway
-            channel.config().setRecvByteBufAllocator(receive);
         }
         ServerConnection side = new ServerConnection(channel, dispatcher, CONNECTIONS.incrementAndGet(), config.maxQueuedResponseBytes());
-        FrameChannel frames = new FrameChannel(receive, Handshake.answering(self, credentials, evidence, random), false, side);
+        FrameChannel frames = new FrameChannel(channel.alloc(), Handshake.answering(self, credentials, evidence, random), false, side);
         channel.pipeline().addLast(frames);
         Scheduler.Cancellable timeout = scheduler.schedule(config.handshakeTimeout(), () -> channel.eventLoop().execute(() -> {
             if (!frames.isOpen() && channel.isOpen()) {

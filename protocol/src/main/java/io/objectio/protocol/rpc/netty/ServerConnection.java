@@ -64,6 +64,7 @@ final class ServerConnection implements FrameChannel.Side, Outbox.Sender {
             return;
         }
         dispatcher.dispatch(request, from, response -> answer(header.requestId(), response));
+        pace(); // at once: Netty reads up to sixteen times before it turns to its tasks
     }
 
     /** Any thread. */
