@@ -75,6 +75,9 @@ public final class NodeTls {
     /** Whom the certificate names. */
     public NodeName name() { return name; }
 
+    /** Of this node's key, as the JDK names it. */
+    public String keyAlgorithm() { return shown.identity().key().getAlgorithm(); }
+
     /** When the certificate in use ends. */
     public Instant expires() { return shown.identity().expires(); }
 

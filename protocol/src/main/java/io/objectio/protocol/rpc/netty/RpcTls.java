@@ -44,17 +44,22 @@ public final class RpcTls {
 
     /** For a node, which calls and answers. */
     public static RpcTls ofNode(NodeTls tls) throws TlsFileException {
+        return ofNode(tls, TlsEngines.forKey(tls.keyAlgorithm()));
+    }
+
+    static RpcTls ofNode(NodeTls tls, SslProvider engine) throws TlsFileException {
         try {
-            SslContext client = SslContextBuilder.forClient().sslProvider(SslProvider.JDK).protocols(VERSION).keyManager(tls.keyManager())
+            SslContext client = SslContextBuilder.forClient().sslProvider(engine).protocols(VERSION).keyManager(tls.keyManager())
                     .trustManager(tls.trustManager(ANSWERERS)).endpointIdentificationAlgorithm(null).build();
-            return new RpcTls(client, Optional.of(server(tls, ClientAuth.REQUIRE)), Optional.of(server(tls, ClientAuth.OPTIONAL)));
+            return new RpcTls(client, Optional.of(server(tls, engine, ClientAuth.REQUIRE)),
+                    Optional.of(server(tls, engine, ClientAuth.OPTIONAL)));
         } catch (SSLException e) {
             throw new TlsFileException("TLS cannot be set up: " + e.getMessage(), e);
         }
     }
 
-    private static SslContext server(NodeTls tls, ClientAuth auth) throws SSLException {
-        return SslContextBuilder.forServer(tls.keyManager()).sslProvider(SslProvider.JDK).protocols(VERSION)
+    private static SslContext server(NodeTls tls, SslProvider engine, ClientAuth auth) throws SSLException {
+        return SslContextBuilder.forServer(tls.keyManager()).sslProvider(engine).protocols(VERSION)
                 .trustManager(tls.trustManager(NODES)).clientAuth(auth).build();
     }
 

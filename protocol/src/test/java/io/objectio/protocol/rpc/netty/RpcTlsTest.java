@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.netty.handler.ssl.SslProvider;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
@@ -40,9 +41,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** Who gets through to a metadata node's port under TLS, and who does not (D18). */
+/** Who gets through to a metadata node's port under TLS, and who does not (D18); with each implementation on each side, as during an upgrade. */
+@ParameterizedClass
+@CsvSource({"OPENSSL,OPENSSL", "OPENSSL,JDK", "JDK,OPENSSL", "JDK,JDK"})
 class RpcTlsTest {
     private static final ClusterId CLUSTER = new ClusterId(1, 2);
     private static final byte[] SECRET = "the cluster's secret".getBytes(StandardCharsets.UTF_8);
@@ -54,13 +59,20 @@ class RpcTlsTest {
     private final NettyTransport transport = NettyTransport.start(1);
     private ClusterAuthority authority;
     private NettyRpcServer server;
+    private final SslProvider answering;
+    private final SslProvider calling;
+
+    RpcTlsTest(SslProvider answering, SslProvider calling) {
+        this.answering = answering;
+        this.calling = calling;
+    }
 
     @BeforeEach
     void start() throws Exception {
         authority = new ClusterAuthority(directory.resolve("ca.pem"), Clock.system(), RandomSource.secure());
         Files.writeString(directory.resolve("ca.crt"), authority.certificate());
         CredentialLookup clients = (_, name) -> name.equals("KEY") ? Optional.of(Credential.allowed(ACCOUNT)) : Optional.empty();
-        server = new NettyRpcServer(transport, Optional.of(RpcTls.ofNode(tls(authority, RpcPeer.Role.META, "meta1"))), true,
+        server = new NettyRpcServer(transport, Optional.of(RpcTls.ofNode(tls(authority, RpcPeer.Role.META, "meta1"), answering)), true,
                 Identity.node(CLUSTER, RpcPeer.Role.META, "meta1"), CredentialLookup.nodesAndClients(SECRET, clients),
                 (_, peer) -> CompletableFuture.completedFuture(new MetaResponse.SessionAlive(peer.name().length())), ServerConfig.DEFAULT,
                 scheduler,
@@ -102,7 +114,7 @@ class RpcTlsTest {
     }
 
     private Optional<RpcTls> node(RpcPeer.Role role, String name) throws Exception {
-        return Optional.of(RpcTls.ofNode(tls(authority, role, name)));
+        return Optional.of(RpcTls.ofNode(tls(authority, role, name), calling));
     }
 
     @Test
@@ -125,9 +137,21 @@ class RpcTlsTest {
         assertThat(failure(Optional.empty(), Identity.node(CLUSTER, RpcPeer.Role.OSD, "osd1"), SECRET).code()).as("without TLS")
                 .isIn(RpcException.Code.UNREACHABLE, RpcException.Code.CONNECTION_LOST);
         ClusterAuthority other = new ClusterAuthority(directory.resolve("other.pem"), Clock.system(), RandomSource.secure());
-        Optional<RpcTls> foreign = Optional.of(RpcTls.ofNode(tls(other, RpcPeer.Role.OSD, "osd2")));
+        Optional<RpcTls> foreign = Optional.of(RpcTls.ofNode(tls(other, RpcPeer.Role.OSD, "osd2"), calling));
         assertThat(failure(foreign, Identity.node(CLUSTER, RpcPeer.Role.OSD, "osd2"), SECRET).code()).as("another authority's")
                 .isIn(RpcException.Code.UNREACHABLE, RpcException.Code.REFUSED);
+    }
+
+    @Test
+    void eachSideJudgesTheOthersCertificateAndTheCallerIsToldWhy() throws Exception {
+        ClusterAuthority other = new ClusterAuthority(directory.resolve("other.pem"), Clock.system(), RandomSource.secure());
+        Identity self = Identity.node(CLUSTER, RpcPeer.Role.OSD, "osd2");
+        Path own = Files.writeString(directory.resolve("own.pem"), other.newNode(new NodeName(CLUSTER, "osd", "osd2")));
+        Path both = Files.writeString(directory.resolve("both.crt"), other.certificate() + authority.certificate());
+        assertThat(failure(Optional.of(RpcTls.ofNode(new NodeTls(own, both, Clock.system()), calling)), self, SECRET).code())
+                .as("it believes the server, and is not believed").isIn(RpcException.Code.UNREACHABLE, RpcException.Code.REFUSED);
+        assertThat(failure(Optional.of(RpcTls.ofNode(tls(other, RpcPeer.Role.OSD, "osd2"), calling)), self, SECRET))
+                .as("it does not believe the server").hasMessageContaining("PKIX");
     }
 
     @Test
