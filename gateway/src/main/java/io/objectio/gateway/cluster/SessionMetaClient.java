@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -200,7 +201,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
 
     private ClusterMap fetchMap(Optional<Epoch> known, int waitMillis, Duration deadline)
             throws MetaUnavailableException, InterruptedException {
-        MetaResponse response = channel.call(new MetaRequest.GetMap(known, waitMillis), deadline, Duration.ofMillis(waitMillis)).response();
+        MetaResponse response = poll(wait -> new MetaRequest.GetMap(known, wait), waitMillis, deadline).response();
         if (!(response instanceof MetaResponse.MapIs(var found))) {
             throw new MetaUnavailableException("meta gave no map: " + response);
         }
@@ -346,11 +347,7 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     private void followAccounts() throws MetaUnavailableException, InterruptedException {
         long known = accounts.version();
         int held = accountsUsed.getAndSet(false) ? ACCOUNTS_IN_USE_WAIT_MILLIS : ACCOUNTS_WAIT_MILLIS;
-        // Held back once only: where that try finds a leader gone, the next leader is to answer at once, before the accounts are too old to count.
-        AtomicInteger wait = new AtomicInteger(accounts.young() ? held : 0);
-        MetaChannel.Reply reply = channel.call(
-                () -> new MetaRequest.GetAccounts(known, wait.getAndSet(0)), CALL,
-                Duration.ofMillis(wait.get()));
+        MetaChannel.Reply reply = poll(wait -> new MetaRequest.GetAccounts(known, wait), accounts.young() ? held : 0, CALL);
         MetaResponse response = reply.response();
         if (!(response instanceof MetaResponse.AccountsAre(var version, var list))) {
             throw new MetaUnavailableException("meta gave no accounts: " + response);
@@ -360,6 +357,13 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
         if (known == version) {
             channel.pause(UNCHANGED_PAUSE_MILLIS);
         }
+    }
+
+    /** Held back once only: where that try finds a leader gone, the next is to answer at once, before the deadline is over or the accounts are too old. */
+    private MetaChannel.Reply poll(IntFunction<MetaRequest> question, int waitMillis, Duration deadline)
+            throws MetaUnavailableException, InterruptedException {
+        AtomicInteger wait = new AtomicInteger(waitMillis);
+        return channel.call(() -> question.apply(wait.getAndSet(0)), deadline, Duration.ofMillis(waitMillis));
     }
 
     private interface Step {

@@ -62,6 +62,8 @@ class SessionMetaClientTest {
     /** The same for questions about accounts, and how long each of them might be held back. */
     private final ConcurrentLinkedDeque<CompletionStage<Message>> accountScript = new ConcurrentLinkedDeque<>();
     private final ConcurrentLinkedDeque<Integer> accountWaits = new ConcurrentLinkedDeque<>();
+    private final ConcurrentLinkedDeque<CompletionStage<Message>> mapScript = new ConcurrentLinkedDeque<>();
+    private final ConcurrentLinkedDeque<Integer> mapWaits = new ConcurrentLinkedDeque<>();
     private final MemoryNetwork network = new MemoryNetwork();
     private final SystemScheduler scheduler = new SystemScheduler("test");
     private final MemoryRpc rpc = new MemoryRpc(network, RpcPeer.Role.GATEWAY, "gw1", Ticker.system(), scheduler, 100);
@@ -79,8 +81,13 @@ class SessionMetaClientTest {
                     CompletionStage<Message> next = script.poll();
                     yield next == null ? submitted(new MutationAnswer.Done()) : next;
                 }
-                case MetaRequest.GetMap _ ->
-                    CompletableFuture.completedFuture(new MetaResponse.MapIs(TestCluster.map(6, 1, CodingScheme.RS_4_2)));
+                case MetaRequest.GetMap asked -> {
+                    mapWaits.add(asked.waitMillis());
+                    CompletionStage<Message> next = mapScript.poll();
+                    yield next == null
+                            ? CompletableFuture.completedFuture(new MetaResponse.MapIs(TestCluster.map(6, 1, CodingScheme.RS_4_2)))
+                            : next;
+                }
                 case MetaRequest.GetAccounts asked -> {
                     accountWaits.add(asked.waitMillis());
                     CompletionStage<Message> next = accountScript.poll();
@@ -310,5 +317,12 @@ class SessionMetaClientTest {
         int again = waits.subList(1, waits.size()).indexOf(0) + 1;
         assertThat(again).as("the repeated question: " + waits).isPositive();
         assertThat(waits.get(again - 1)).as("the one before it").isPositive();
+    }
+
+    @Test
+    @DisplayName("Nor is the map: the question would miss its deadline, and a leader that serves be called out of reach")
+    void asksANewLeaderForTheMapAtOnce() {
+        mapScript.add(failed(MetaError.NOT_LEADER));
+        await().untilAsserted(() -> assertThat(mapWaits.stream().map(Integer::signum).toList()).containsSequence(1, 0, 1));
     }
 }
