@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The openssl program, where there is one. */
-public final class Openssl {
+final class Openssl {
     private Openssl() {}
 
     /** Its output, both streams; a test without the program is skipped. */
-    public static String run(String... arguments) throws IOException, InterruptedException {
+    static String run(String... arguments) throws IOException, InterruptedException {
         boolean there = Stream.of(System.getenv("PATH").split(":", -1)).anyMatch(folder -> Files.isExecutable(Path.of(folder, "openssl")));
         assumeThat(there).as("openssl is on the PATH").isTrue();
         List<String> command = new ArrayList<>(List.of("openssl"));

@@ -8,10 +8,10 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.Scheduler;
 import io.objectio.common.tls.ServerIdentity;
-import io.objectio.protocol.rpc.netty.TlsEngines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
@@ -47,10 +46,6 @@ public final class TlsCertificates implements AutoCloseable {
     /** Sessions that old clients may resume; newer ones keep their own in a ticket. */
     private static final int SESSIONS = 2048;
     private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
-    /** Each has forward secrecy; left to itself, BoringSSL would also take a key that is sent under RSA. The last two are for old clients. */
-    private static final List<String> CIPHERS = List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384",
-            "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-            "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA", "TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA");
 
     private record Shown(SslContext context, Instant expires) {}
 
@@ -141,10 +136,9 @@ public final class TlsCertificates implements AutoCloseable {
     /** Changes of the files that could not be taken. */
     public long failures() { return failures.sum(); }
 
-    /** What speaks TLS on a new connection. The JDK signs on the executor, as it takes longer than an event loop may; BoringSSL does on the loop. */
+    /** What speaks TLS on a new connection. Signing goes to the executor: it takes longer than an event loop may. */
     SslHandler handler(Channel channel, Executor executor) {
-        // not newHandler: with that, Netty does not look at the records, and cannot tell plain http
-        return new SslHandler(shown.context().newEngine(channel.alloc()), executor);
+        return shown.context().newHandler(channel.alloc(), executor);
     }
 
     @Override
@@ -152,8 +146,7 @@ public final class TlsCertificates implements AutoCloseable {
 
     private static Shown shown(ServerIdentity identity) throws SSLException {
         SslContext context = SslContextBuilder.forServer(identity.key(), identity.chain().toArray(X509Certificate[]::new))
-                .sslProvider(TlsEngines.forKey(identity.key().getAlgorithm())).protocols(VERSIONS).ciphers(CIPHERS)
-                .sessionCacheSize(SESSIONS)
+                .sslProvider(SslProvider.JDK).protocols(VERSIONS).sessionCacheSize(SESSIONS)
                 .applicationProtocolConfig(new ApplicationProtocolConfig(Protocol.ALPN, SelectorFailureBehavior.NO_ADVERTISE,
                         SelectedListenerFailureBehavior.ACCEPT, "http/1.1"))
                 .build();

@@ -3,20 +3,14 @@ package io.objectio.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.ManualTime;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.tls.LocalAuthority;
-import io.objectio.common.tls.Openssl;
-import io.objectio.common.tls.ServerIdentity;
 import io.objectio.common.tls.ServerTrust;
 import io.objectio.gateway.GatewayConfig;
 import io.objectio.gateway.fake.FakeGateway;
 import io.objectio.gateway.fake.TestClient;
-import io.objectio.protocol.rpc.netty.TlsEngines;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -31,7 +25,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -39,7 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** S3 over TLS: what is shown, what is spoken, and how a certificate is replaced. */
@@ -132,26 +124,6 @@ class TlsTest {
             assertThat(socket.getSession().getProtocol()).isEqualTo(version);
             assertThat(socket.getApplicationProtocol()).isEqualTo("http/1.1");
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"rsa:2048,OPENSSL", "ec -pkeyopt ec_paramgen_curve:P-384,OPENSSL", "ec -pkeyopt ec_paramgen_curve:P-521,OPENSSL",
-            "ed25519,JDK"})
-    void servesWithEachKindOfKeyAndOnlyWithForwardSecrecy(String kind, SslProvider engine) throws Exception {
-        TlsFiles own = new TlsFiles(folder.resolve("own.crt"), folder.resolve("own.key"));
-        Openssl.run(Stream.concat(Stream.of(("req -x509 -nodes -subj /CN=own -newkey " + kind).split(" ")),
-                Stream.of("-keyout", own.key().toString(), "-out", own.certificates().toString())).toArray(String[]::new));
-        assertThat(TlsEngines.forKey(ServerIdentity.read(own.certificates(), own.key()).key().getAlgorithm())).isEqualTo(engine);
-        EmbeddedChannel channel = new EmbeddedChannel();
-        SslHandler handler = new TlsCertificates(own, CLOCK).handler(channel, Runnable::run);
-        channel.pipeline().addLast(handler);
-        assertThat(handler.engine().getEnabledCipherSuites()).isNotEmpty().noneMatch(suite -> suite.startsWith("TLS_RSA_"));
-        channel.finishAndReleaseAll();
-        gateway.close();
-        gateway = new FakeGateway(GatewayConfig.defaults("127.0.0.1", 0).withTls(Optional.of(own)), CLOCK);
-        client = new TestClient(gateway.port(), FakeGateway.MAIN, CLOCK.now());
-        speaksBothVersionsAndAgreesOnHttp11("TLSv1.2");
-        speaksBothVersionsAndAgreesOnHttp11("TLSv1.3");
     }
 
     @Test
