@@ -38,9 +38,9 @@ public interface DiskStore extends AutoCloseable {
     CompletableFuture<WriteResult> put(ShardPut put);
 
     /**
-     * The same for several rebuilt ones, which share a sync; one result for each, in the order given. Reads in the background make room for them. The granules'
+     * The same for several rebuilt ones, which share a sync; one result for each, in the order given. The granules'
      * CRCs must be what the caller has just summed of these very bytes: they are compared with the shard's CRC, and the bytes are not read again.
-     * Beside clients of a device that seeks, the caller waits here for its turn.
+     * Beside clients they share several short syncs, and the caller waits here for the turn of each.
      */
     List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts);
 

@@ -53,13 +53,6 @@ final class RepairRoom {
         return turn;
     }
 
-    /** For who cannot wait: takes the room at once, also what is not there, and the others wait the longer. */
-    synchronized Turn squeezeIn(long bytes) {
-        Turn turn = new Turn(bytes);
-        begin(turn, ticker.nanos());
-        return turn;
-    }
-
     private synchronized void join(Turn turn) {
         waiting.add(turn);
         letIn();
@@ -80,14 +73,11 @@ final class RepairRoom {
             usedBytes -= inside.remove().bytes;
         }
         while (!waiting.isEmpty() && usedBytes + waiting.element().bytes <= roomBytes) {
-            begin(waiting.remove(), now);
+            Turn turn = waiting.remove();
+            turn.since = now;
+            inside.add(turn);
+            usedBytes += turn.bytes;
+            turn.begun.countDown();
         }
-    }
-
-    private void begin(Turn turn, long now) {
-        turn.since = now;
-        inside.add(turn);
-        usedBytes += turn.bytes;
-        turn.begun.countDown();
     }
 }

@@ -5,35 +5,42 @@ import io.objectio.osd.disk.DiskFile;
 import io.objectio.osd.disk.DiskIoException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0018, 0033).
+ * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0033, 0041).
  *
  * <pre>
  * a read or write for repair, where          does
  * no client has read for two seconds         go at once
  * the device seeks, and another is at work   wait for its end, or for half a second of it
- * 8 MiB of repair are under way              wait for some of it to end; what is slow or hangs counts for a tenth of a second
+ * it is a read, and 4 MiB are being read     wait for some of it to end; what is slow or hangs counts for a tenth of a second
+ * it is a write, and another is not synced   wait for that sync, for as long; go on with 1 MiB at most
  * a client reads, or processors are short    wait, for at most 10 ms a MiB
  * </pre>
  *
- * <p>So clients cannot stop a repair, however many they are. A byte that repair writes counts twice until it is synced. At a device that seeks, those who write are clients too.
+ * <p>So clients cannot stop a repair, however many they are. At a device that seeks, those who write are clients too.
  *
  * <p>Threads: any. A client's read takes no lock here: a thread of low priority might hold it.
  */
 final class RightOfWay {
     /** What a client finds before it in the device's queue; enough that the device works while bytes are checked. */
-    private static final int ROOM_BYTES = 4 * DiskStore.MAX_READ_BYTES;
+    private static final int READ_ROOM_BYTES = 2 * DiskStore.MAX_READ_BYTES;
+    /** A device may answer no read while it flushes, which takes a virtual disk 1.5 ms for so much. */
+    private static final int SYNC_BYTES = 1 << 20;
     private static final Duration ROOM_TURN = Duration.ofMillis(100);
     /** Some sixty seeks. */
     private static final Duration ARM_TURN = Duration.ofMillis(500);
     private static final long CLIENTS_NANOS = Duration.ofSeconds(2).toNanos();
+    /** Longer than the pauses between a rebuild's writes, and than a tick of the disk. */
+    private static final long REPAIR_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long PATIENCE_NANOS_PER_BYTE = 10;
     /** About a read of a small shard. */
     private static final long STEP_NANOS = 500_000;
@@ -51,7 +58,9 @@ final class RightOfWay {
     private final Ticker ticker;
     private final LongSupplier processorsRest;
     private final LongConsumer pause;
-    private final RepairRoom room;
+    private final RepairRoom reads;
+    /** A room for one. */
+    private final RepairRoom writes;
     /** Of a device that seeks: a room for one. */
     private final RepairRoom arm;
     private final SeekDetector device;
@@ -59,18 +68,21 @@ final class RightOfWay {
     private final AtomicInteger clientsReading = new AtomicInteger();
     private final AtomicInteger callsOfRepair = new AtomicInteger();
     private volatile long clientAt;
+    private volatile long repairWroteAt;
 
     /** disk: one on the device, for the log; processorsRest: as {@link ProcessorShare#restNanos}; pause: holds its thread for about so many nanoseconds. */
     RightOfWay(String disk, Ticker ticker, LongSupplier processorsRest, LongConsumer pause) {
         this.disk = disk;
         this.ticker = ticker;
-        this.room = new RepairRoom(ticker, ROOM_BYTES, ROOM_TURN);
+        this.reads = new RepairRoom(ticker, READ_ROOM_BYTES, ROOM_TURN);
+        this.writes = new RepairRoom(ticker, 1, ROOM_TURN);
         this.arm = new RepairRoom(ticker, 1, ARM_TURN);
         this.device = new SeekDetector(ticker.nanos());
         this.ahead = new ReadAheadChoice(ticker);
         this.processorsRest = processorsRest;
         this.pause = pause;
         this.clientAt = ticker.nanos() - CLIENTS_NANOS;
+        this.repairWroteAt = ticker.nanos() - REPAIR_NANOS;
     }
 
     /** A client's read has begun; gives it back. */
@@ -123,7 +135,7 @@ final class RightOfWay {
         if (noClients()) {
             return timed(bytes, requests, read);
         }
-        try (RepairRoom.Turn _ = room.enter(bytes)) {
+        try (RepairRoom.Turn _ = reads.enter(bytes)) {
             giveWay(bytes * PATIENCE_NANOS_PER_BYTE);
             return timed(bytes, requests, read);
         }
@@ -141,42 +153,72 @@ final class RightOfWay {
         return result;
     }
 
+    /** Whether shards are being rebuilt onto the device. */
+    boolean repairWrites() { return ticker.nanos() - repairWroteAt < REPAIR_NANOS; }
+
+    /** How many rebuilt bytes may share a sync now. On a device that seeks, a sync costs more than its bytes do. */
+    int syncBytes() {
+        return noClients() || seeks() ? Integer.MAX_VALUE : SYNC_BYTES;
+    }
+
     /**
-     * Writes a piece of a rebuilt shard on this thread. Beside clients it waits as a read does and is synced before it leaves: else the next flush
-     * of the device, whoever asks for it, would take as long as all such pieces together.
+     * Writes a piece of a rebuilt shard on this thread. Beside clients it goes in steps of {@link #syncBytes}, each synced before the next write of repair
+     * begins: else the next flush of the device, whoever asks for it, would take as long as all such pieces together.
      *
      * @return whether the file was synced after the piece
      */
     boolean writeForRepair(DiskFile file, ByteBuffer piece, long offset) throws DiskIoException {
+        repairWroteAt = ticker.nanos();
         if (noClients()) {
             file.write(piece, offset);
             return false;
         }
-        long weight = WRITE_WEIGHT * piece.remaining();
-        return withArm(() -> {
-            try (RepairRoom.Turn _ = room.enter(weight)) {
-                giveWay(piece.remaining() * PATIENCE_NANOS_PER_BYTE);
-                return timed(weight, 1, () -> {
-                    file.write(piece, offset);
-                    file.sync();
-                    return true;
-                });
-            }
-        });
+        for (int done = 0; done < piece.remaining();) {
+            ByteBuffer step = piece.slice(piece.position() + done, Math.min(syncBytes(), piece.remaining() - done));
+            long at = offset + done;
+            done += withArm(() -> writeAndSync(file, step, at));
+        }
+        return true;
+    }
+
+    private int writeAndSync(DiskFile file, ByteBuffer step, long offset) throws DiskIoException {
+        int bytes = step.remaining();
+        try (RepairRoom.Turn _ = writes.enter(1)) {
+            giveWay(bytes * PATIENCE_NANOS_PER_BYTE);
+            return timed(WRITE_WEIGHT * bytes, 1, () -> {
+                file.write(step, offset);
+                file.sync();
+                return bytes;
+            });
+        }
+    }
+
+    /**
+     * Gives rebuilt shards to a log on this thread, when their turn has come. It lasts until all of them are answered in any way, which is not waited for.
+     *
+     * @param bytes of all of them, about {@link #syncBytes} at most
+     */
+    <T> List<CompletableFuture<T>> logForRepair(long bytes, Supplier<List<CompletableFuture<T>>> append) {
+        repairWroteAt = ticker.nanos();
+        if (noClients()) {
+            return append.get();
+        }
+        RepairRoom.Turn turn = (seeks() ? arm : writes).enter(1);
+        List<CompletableFuture<T>> answers = List.of();
+        try {
+            giveWay(bytes * PATIENCE_NANOS_PER_BYTE);
+            answers = append.get();
+            return answers;
+        } finally {
+            CompletableFuture<Void> _ = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+                    .whenComplete((_, _) -> turn.close());
+        }
     }
 
     /** Before compaction moves so many bytes. It takes no room: its own pace is far below what a device can do. */
     void beforeCompaction(int bytes) {
         if (!noClients()) {
             giveWay(bytes * PATIENCE_NANOS_PER_BYTE);
-        }
-    }
-
-    /** A log has been given so many rebuilt bytes, which count until {@code synced} ends in any way. Does not wait. */
-    void loggedForRepair(long bytes, CompletableFuture<?> synced) {
-        if (!noClients()) {
-            RepairRoom.Turn turn = (seeks() ? arm : room).squeezeIn(WRITE_WEIGHT * bytes);
-            CompletableFuture<?> _ = synced.whenComplete((_, _) -> turn.close());
         }
     }
 

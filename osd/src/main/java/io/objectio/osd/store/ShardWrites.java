@@ -5,7 +5,6 @@ import io.objectio.common.id.ShardId;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.segment.LogEntry;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -58,18 +57,24 @@ final class ShardWrites {
                 good.add(entry(put));
             }
         }
-        Iterator<CompletableFuture<WriteResult>> results = good.isEmpty()
-                ? Collections.emptyIterator()
-                : parts.way().withArm(() -> commitInBackground(good)).iterator();
+        Iterator<CompletableFuture<WriteResult>> results = commitInBackground(good).iterator();
         return refusals.stream().map(refusal -> refusal.map(CompletableFuture::completedFuture).orElseGet(results::next)).toList();
     }
 
-    /** The log syncs in order, so the last one stands for all. */
+    /** In as few syncs as the right of way allows, of about equal length; waits for the turn of the last. */
     private List<CompletableFuture<WriteResult>> commitInBackground(List<LogEntry.Write> writes) {
-        long bytes = writes.stream().mapToLong(LogEntry.Write::length).sum();
-        List<CompletableFuture<WriteResult>> results = commits.commit(writes);
-        if (!results.isEmpty()) {
-            parts.way().loggedForRepair(bytes, results.getLast());
+        List<CompletableFuture<WriteResult>> results = new ArrayList<>(writes.size());
+        long left = writes.stream().mapToLong(LogEntry.Write::length).sum();
+        while (results.size() < writes.size()) {
+            long share = left / Math.max(1, Math.ceilDiv(left, parts.way().syncBytes()));
+            int end = results.size();
+            long bytes = 0;
+            do {
+                bytes += writes.get(end++).length();
+            } while (end < writes.size() && bytes + writes.get(end).length() / 2 <= share);
+            List<LogEntry.Write> together = writes.subList(results.size(), end);
+            results.addAll(parts.way().logForRepair(bytes, () -> commits.commit(together)));
+            left -= bytes;
         }
         return results;
     }

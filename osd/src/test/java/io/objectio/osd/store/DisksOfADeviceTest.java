@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Two folders of one file system have one {@link RightOfWay}. */
 class DisksOfADeviceTest extends FaultyStoreFixture {
     private static final int PIECE = DiskStore.MAX_READ_BYTES;
-    private static final int FILL_THE_ROOM = 4;
+    private static final int FILL_THE_ROOM = 2;
 
     private final Path other = Path.of(root + "b");
     private final DiskStoreOpener opener = new DiskStoreOpener(disk, indexes, Clock.system(), nanos::get, RandomSource.seeded(3), memory,
@@ -34,7 +34,7 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
     }
 
     @Test
-    @DisplayName("R23: each kind of read for repair and its writes wait for the reads of another disk of the device, and clients do not")
+    @DisplayName("R23: each kind of read for repair waits for the reads of another disk of the device, and clients do not")
     void repairWaitsItsTurnAndClientsDoNot() throws Exception {
         try (DiskStore busy = filled(root); DiskStore beside = filled(other)) {
             disk.hangOnlyReads();
@@ -46,12 +46,11 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
             CompletableFuture<ShardRead> small = beside.readInBackground(Shards.id(1), 0, 3000);
             CompletableFuture<ShardRead> large = beside.readInBackground(Shards.id(2), 0, PIECE);
             CompletableFuture<ShardsRead> many = beside.readSmall(List.of(Shards.id(1)));
-            CompletableFuture<WriteResult> rebuilt = rebuild(beside, 3, PIECE);
             try {
-                await().until(() -> waitingForRoom(other) == 4);
+                await().until(() -> waitingForRoom(other) == 3);
                 release(beside.read(Shards.id(1), 0, 3000));
                 assertThat(get(putLarge(beside, 4))).isInstanceOf(WriteResult.Stored.class);
-                assertThat(List.of(small, large, many, rebuilt)).noneMatch(CompletableFuture::isDone);
+                assertThat(List.of(small, large, many)).noneMatch(CompletableFuture::isDone);
             } finally {
                 endHeld.run();
             }
@@ -61,31 +60,29 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
             }
             assertThat(get(many).parts().getFirst()).isPresent();
             get(many).bytes().release();
-            assertThat(get(rebuilt)).isInstanceOf(WriteResult.Stored.class);
         }
         assertThat(memory.inUse()).isZero();
     }
 
     @ParameterizedTest(name = "{0}")
     @ValueSource(booleans = {true, false})
-    @DisplayName("R23: reads for repair wait until 4 MiB of small shards are synced, put together or one by one")
-    void readsWaitForTheSyncOfSmallShards(boolean together) throws Exception {
+    @DisplayName("R23: repair's writes wait until small shards on another disk of the device are synced, put together or one by one")
+    void writesWaitForTheSyncOfSmallShards(boolean together) throws Exception {
         try (DiskStore busy = filled(root); DiskStore beside = filled(other)) {
             disk.hang();
-            List<Integer> numbers = IntStream.range(10, 10 + 32).boxed().toList();
-            List<CompletableFuture<WriteResult>> written = together
-                    ? busy.putAllInBackground(numbers.stream().map(i -> Shards.put(Shards.id(i), Shards.bytes(i, 128 << 10))).toList())
-                    : numbers.stream().map(i -> rebuild(busy, i, 128 << 10)).toList();
+            CompletableFuture<WriteResult> small = together
+                    ? busy.putAllInBackground(List.of(Shards.put(Shards.id(10), Shards.bytes(10, 3000)))).getFirst()
+                    : rebuild(busy, 10, 3000);
 
-            CompletableFuture<ShardRead> read = beside.readInBackground(Shards.id(1), 0, 3000);
+            CompletableFuture<WriteResult> large = rebuild(beside, 3, PIECE);
             try {
                 await().until(() -> waitingForRoom(other) == 1);
+                release(beside.readInBackground(Shards.id(1), 0, 3000));
             } finally {
                 disk.resume();
             }
 
-            release(read);
-            assertThat(written).allSatisfy(one -> assertThat(get(one)).isInstanceOf(WriteResult.Stored.class));
+            assertThat(List.of(get(small), get(large))).hasOnlyElementsOfType(WriteResult.Stored.class);
         }
     }
 

@@ -14,12 +14,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("R23: clients' reads go before those of repair")
 @Timeout(60)
@@ -54,14 +57,28 @@ class RightOfWayTest {
         for (int i = 0; i < count; i++) {
             CompletableFuture<Void> end = new CompletableFuture<>();
             held.add(end);
-            int before = begun.get();
-            Thread thread = Thread.ofPlatform().daemon().start(() -> way.withArm(() -> way.forRepair(bytes, () -> {
+            begin(() -> way.withArm(() -> way.forRepair(bytes, () -> {
                 begun.incrementAndGet();
                 return end.join();
             })));
-            await().pollInterval(Duration.ofMillis(1))
-                    .until(() -> begun.get() > before || thread.getState() == Thread.State.TIMED_WAITING);
         }
+    }
+
+    /** The same of two shards for a log; gives their answers. */
+    private List<CompletableFuture<Void>> beginLog() {
+        List<CompletableFuture<Void>> answers = List.of(new CompletableFuture<>(), new CompletableFuture<>());
+        held.addAll(answers);
+        begin(() -> way.logForRepair(MIB, () -> {
+            begun.incrementAndGet();
+            return answers;
+        }));
+        return answers;
+    }
+
+    private void begin(Runnable work) {
+        int before = begun.get();
+        Thread thread = Thread.ofPlatform().daemon().start(work);
+        await().pollInterval(Duration.ofMillis(1)).until(() -> begun.get() > before || thread.getState() == Thread.State.TIMED_WAITING);
     }
 
     @Test
@@ -157,35 +174,97 @@ class RightOfWayTest {
     }
 
     @Test
-    void besideClientsEightMiBAreUnderWayAtMost() {
+    void besideClientsFourMiBAreReadAtATime() {
         clientHasRead();
-        beginReads(18, MIB / 2);
-        assertThat(begun).hasValue(16);
+        beginReads(10, MIB / 2);
+        assertThat(begun).hasValue(8);
 
         held.getFirst().complete(null);
-        await().until(() -> begun.get() == 17);
+        await().until(() -> begun.get() == 9);
     }
 
     @Test
-    void bytesInALogCountTwiceUntilTheirSyncHasEnded() {
+    void aLogIsGivenMoreOnlyWhenAllThatCameBeforeIsAnswered() {
         clientHasRead();
-        CompletableFuture<Void> synced = new CompletableFuture<>();
-        way.loggedForRepair(3 * MIB, synced);
-        beginReads(8, MIB);
-        assertThat(begun).hasValue(2);
+        List<CompletableFuture<Void>> first = beginLog();
+        List<CompletableFuture<Void>> _ = beginLog();
+        first.getLast().complete(null);
+        List<CompletableFuture<Void>> _ = beginLog();
+        assertThat(begun).hasValue(1);
 
-        synced.completeExceptionally(new IllegalStateException("one that fails has ended, too"));
-        await().until(() -> begun.get() == 8);
+        first.getFirst().completeExceptionally(new IllegalStateException("one that fails has ended, too"));
+        await().until(() -> begun.get() == 2);
+    }
+
+    @Test
+    void pieceOfAFileWaitsForTheSyncOfALogAndReadsDoNot() throws Exception {
+        clientHasRead();
+        List<CompletableFuture<Void>> logged = beginLog();
+        beginReads(4, MIB);
+        assertThat(begun).hasValue(5);
+        try (DiskFile file = new FaultyDisk().open(Path.of("/shard"), DiskIo.Mode.CREATE_LARGE)) {
+            FutureTask<Boolean> write = new FutureTask<>(() -> way.writeForRepair(file, ByteBuffer.allocateDirect(MIB), 0));
+            begin(write);
+            assertThat(file.length()).isZero();
+
+            logged.forEach(answer -> answer.complete(null));
+            assertThat(write.get()).as("synced").isTrue();
+        }
+    }
+
+    @Test
+    void logThatHangsDoesNotStopTheOtherDisksOfTheDevice() {
+        clientHasRead();
+        List<CompletableFuture<Void>> _ = beginLog();
+        List<CompletableFuture<Void>> _ = beginLog();
+        assertThat(begun).hasValue(1);
+
+        now.addAndGet(100 * MILLI);
+        await().until(() -> begun.get() == 2);
+    }
+
+    @Test
+    void logThatThrowsGivesItsTurnBack() {
+        clientHasRead();
+        assertThatThrownBy(() -> way.logForRepair(MIB, () -> {
+            throw new IllegalStateException("broken");
+        })).hasMessage("broken");
+        List<CompletableFuture<Void>> _ = beginLog();
+
+        assertThat(begun).hasValue(1);
+    }
+
+    @ParameterizedTest(name = "clients: {0}, seeks: {1}")
+    @CsvSource({"true, false, 6", "true, true, 2", "false, false, 1"})
+    void pieceIsSyncedByTheMiBOnlyBesideClientsOfFlash(boolean clients, boolean seeks, int writesAndSyncs) throws DiskIoException {
+        if (seeks) {
+            deviceHasSought();
+        }
+        if (clients) {
+            clientHasRead();
+        }
+        FaultyDisk disk = new FaultyDisk();
+        ByteBuffer piece = Shards.bytes(1, 2 * MIB + 5000).position(1000);
+        byte[] expected = new byte[4096 + piece.remaining()];
+        piece.get(piece.position(), expected, 4096, piece.remaining());
+        try (DiskFile file = disk.open(Path.of("/shard"), DiskIo.Mode.CREATE_NEW)) {
+            long before = disk.changes();
+
+            assertThat(way.writeForRepair(file, piece, 4096)).as("synced").isEqualTo(clients);
+
+            assertThat(disk.changes() - before).isEqualTo(writesAndSyncs);
+        }
+        assertThat(disk.content(Path.of("/shard"))).isEqualTo(expected);
     }
 
     @Test
     void readsThatHangDoNotStopTheOtherDisksOfTheDevice() {
         clientHasRead();
-        beginReads(9, MIB);
-        assertThat(begun).hasValue(8);
+        beginReads(5, MIB);
+        assertThat(begun).hasValue(4);
 
         now.addAndGet(100 * MILLI);
-        await().until(() -> begun.get() == 9);
+        await().until(() -> begun.get() == 5);
     }
 
     @Test
@@ -195,9 +274,9 @@ class RightOfWayTest {
             now.addAndGet(100 * MILLI);
             return way.forRepair(MIB, now::get);
         });
-        beginReads(9, MIB);
+        beginReads(5, MIB);
 
-        assertThat(begun).hasValue(8);
+        assertThat(begun).hasValue(4);
     }
 
     @Test
@@ -206,9 +285,9 @@ class RightOfWayTest {
         assertThatThrownBy(() -> way.forRepair(MIB, () -> {
             throw new IllegalStateException("broken");
         })).hasMessage("broken");
-        beginReads(8, MIB);
+        beginReads(4, MIB);
 
-        assertThat(begun).hasValue(8);
+        assertThat(begun).hasValue(4);
     }
 
     private void deviceHasSought() {
@@ -254,12 +333,11 @@ class RightOfWayTest {
     void syncOfRebuiltShardsHasTheArm() {
         deviceHasSought();
         clientHasRead();
-        CompletableFuture<Void> synced = new CompletableFuture<>();
-        way.loggedForRepair(4096, synced);
+        List<CompletableFuture<Void>> logged = beginLog();
         beginReads(1, 4096);
-        assertThat(begun).hasValue(0);
+        assertThat(begun).hasValue(1);
 
-        synced.complete(null);
-        await().until(() -> begun.get() == 1);
+        logged.forEach(answer -> answer.complete(null));
+        await().until(() -> begun.get() == 2);
     }
 }

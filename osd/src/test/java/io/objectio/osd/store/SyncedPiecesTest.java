@@ -19,9 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Beside clients each piece of a rebuilt large shard is synced, and without them the whole file. */
+/** Beside clients each MiB of a rebuilt large shard is synced, and without them the whole file. */
 class SyncedPiecesTest extends FaultyStoreFixture {
-    private static final int PIECE = 1 << 20;
+    private static final int PIECE = 2 << 20;
     private static final ShardId SHARD = Shards.id(7);
 
     private final ByteBuffer bytes = Shards.bytes(7, 2 * PIECE);
@@ -67,11 +67,11 @@ class SyncedPiecesTest extends FaultyStoreFixture {
                         stored ? ShardVerification.Intact.class : ShardVerification.Absent.class);
             }
         }
-        assertThat(at).as("two writes, their syncs and the log's record were cut").isGreaterThan(5);
+        assertThat(at).as("four writes, their syncs and the log's record were cut").isGreaterThan(9);
     }
 
     @Test
-    @DisplayName("R23: the second piece has a sync of its own; that it fails once fails the shard and the disk")
+    @DisplayName("R23: the second MiB has a sync of its own; that it fails once fails the shard and the disk")
     void failedSyncOfAPieceIsNotForgotten() throws Exception {
         try (DiskStore store = open()) {
             disk.failOn(Call.SYNC, path -> path.startsWith(new DiskLayout(root).large()), 1, DiskIoException.Kind.FAILED, true);
