@@ -12,8 +12,15 @@ final class CompactionChoice {
 
     private static final long MIN_DELETED_ROWS = 10_000;
     private static final int ROWS_WRITTEN_FOR_ONE = 10;
+    /** Dead bytes may wait while so many times as much is free: also eight disks on one device leave some of it. */
+    private static final int FREE_FOR_ONE_DEAD = 10;
 
     private CompactionChoice() {}
+
+    /** Whether nobody will soon miss what compaction could give back. */
+    static boolean canWait(List<SegmentFigures> segments, long freeBytes) {
+        return segments.stream().mapToLong(SegmentFigures::deadBytes).sum() < freeBytes / FREE_FOR_ONE_DEAD;
+    }
 
     /** Whether so many rows that were deleted pay for writing the others anew. */
     static boolean indexIsWorthIt(long deletedRows, long rows) {

@@ -23,7 +23,7 @@ final class CompactionPace implements CopyPace {
         this.filledAt = now;
     }
 
-    /** Time has passed; times more than usual where space is short. Never more than two seconds' worth is there. */
+    /** Time has passed; times: of the usual, more where space is short and 0 to stand still. Never more than two seconds' worth is there. */
     synchronized void fill(long now, int times) {
         long elapsed = Math.min(now - filledAt, 2 * NANOS_PER_SECOND);
         filledAt = now;

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gives the space of deleted shards back: looks once a second, moves what lives out of segments that are mostly dead, one after another, at a pace that
- * leaves the disk to its clients, and ends the segment that is written once it is mostly dead and nothing comes any more.
+ * leaves the disk to its clients, and ends the segment that is written once it is mostly dead and nothing comes any more. While shards are rebuilt onto
+ * the device it stands still, unless the space will soon be missed.
  *
  * <p>Threads: {@link #tick} by one; the work runs on a thread of its own, so that it holds up neither the writer nor other care of the disk.
  */
@@ -71,12 +72,14 @@ final class CompactionRunner {
     void deleted() { deletedRows.incrementAndGet(); }
 
     /** Begins what is due, unless something runs or the disk takes no writes. */
-    void tick(long now) {
+    void tick(long now, long freeBytes) {
         if (++ticks % RETRY_TICKS == 0) {
             passedOver.removeIf(segment -> !unreadable.contains(segment) && !damaged.containsKey(segment));
             atRest = false;
         }
-        pace.fill(now, health.state() == DiskState.FULL ? FULL_TIMES : 1);
+        boolean full = health.state() == DiskState.FULL;
+        boolean putOff = !full && way.repairWrites() && CompactionChoice.canWait(figures(), freeBytes);
+        pace.fill(now, putOff ? 0 : full ? FULL_TIMES : 1);
         long synced = shardLog.syncedBytes();
         idleTicks = synced == syncedBytes ? idleTicks + 1 : 0;
         if (idleTicks == 0) {
@@ -87,17 +90,20 @@ final class CompactionRunner {
         if ((idle && atRest) || !health.state().takesDeletes() || !busy.compareAndSet(false, true)) {
             return;
         }
-        Optional<CompletableFuture<Boolean>> begun = pool.submit(() -> look(idle), _ -> false);
+        Optional<CompletableFuture<Boolean>> begun = pool.submit(() -> look(idle, putOff), _ -> false);
         if (begun.isEmpty()) {
             busy.set(false);
         }
     }
 
-    private boolean look(boolean idle) {
+    private boolean look(boolean idle, boolean putOff) {
         try {
             if (!shardLog.use().counted()) {
                 // A disk of a million shards is known after two minutes, and nobody notices.
                 int _ = shardLog.countPage();
+                return true;
+            }
+            if (putOff) {
                 return true;
             }
             forgetMended();

@@ -312,6 +312,44 @@ class SpaceComesBackTest {
         assertThat(asked).isTrue();
     }
 
+    /** As {@link #pass}, and in each second a shard is rebuilt onto the disk. */
+    private void passBesideRepair(DiskStore store, int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            ShardPut rebuilt = Shards.put(Shards.id(nanos.get() + 1_000_000), Shards.bytes(i, 100));
+            assertThat(store.putAllInBackground(List.of(rebuilt)).getFirst().join()).isInstanceOf(WriteResult.Stored.class);
+            pass(store, 1);
+        }
+    }
+
+    @Test
+    @DisplayName("R23, D7: compaction waits for the end of a rebuild")
+    void comesAfterRepair() throws DiskRefused {
+        DiskStore store = open();
+        put(store, 0, 600);
+        delete(store, LongStream.range(0, 600));
+        long first = store.segments().getFirst().segment();
+
+        passBesideRepair(store, 30);
+        assertThat(store.stats().logBytes()).isGreaterThan(600L * LENGTH);
+
+        pass(store, 30);
+        assertThat(store.segments()).extracting(SegmentFigures::segment).doesNotContain(first);
+    }
+
+    @Test
+    @DisplayName("D7: a rebuild that takes long does not fill a disk with deleted shards")
+    void goesOnBesideRepairWhereTheSpaceWillBeMissed() throws DiskRefused {
+        disk.space(100L << 20, 20L << 20);
+        DiskStore store = open();
+        put(store, 0, 600);
+        delete(store, LongStream.range(0, 600));
+
+        passBesideRepair(store, 30);
+
+        assertThat(store.stats().state()).isEqualTo(DiskState.HEALTHY);
+        assertThat(store.stats().logBytes()).isLessThan(600L * LENGTH * 3 / 4);
+    }
+
     @Test
     void stopsWhenTheDiskFails() throws DiskRefused {
         DiskStore store = open();
