@@ -22,6 +22,9 @@ import java.util.Optional;
  * <p>Bad bytes are passed over as replay does it. They may hide records that are good, so the whole index is then searched for rows that still point into the
  * segment. It stays as long as one of its shards is damaged: that is replaced first, with the help of its good parts.
  *
+ * <p>The oldest segment has no tombstone that is needed. Where it seems to have no shard either, and the index is the shorter of the two, that search is all:
+ * the segment is not read.
+ *
  * <p>The order that a crash may cut anywhere: copies durable, index flushed past the segment, segment unlinked, directory synced. A copy that
  * a crash leaves beside its source is the same shard with the same sequence. Readers that hold the segment go on. One at a time on a disk.
  */
@@ -62,9 +65,9 @@ public final class SegmentCompactor {
         this.copies = new RecordCopies(writer);
     }
 
-    /** Of a segment that the writer is done with. */
-    Result compact(long sequence) throws DiskIoException, IndexException {
-        Optional<Result> ended = copyLive(sequence);
+    /** Of a segment that the writer is done with. seemsDead: a hint, which decides only how its shards are looked for. */
+    Result compact(long sequence, boolean seemsDead) throws DiskIoException, IndexException {
+        Optional<Result> ended = copyLive(sequence, seemsDead);
         if (ended.isPresent()) {
             copies.settle();
             return ended.get();
@@ -84,7 +87,7 @@ public final class SegmentCompactor {
     }
 
     /** Here and below: how the compaction ends early; empty if it goes on. */
-    private Optional<Result> copyLive(long sequence) throws IndexException {
+    private Optional<Result> copyLive(long sequence, boolean seemsDead) throws IndexException {
         badSectors.begin();
         int known = badSectors.count();
         try {
@@ -94,7 +97,10 @@ public final class SegmentCompactor {
                         .of(new Result.Skipped(segments.isKnown(sequence) ? "both headers are bad" : "there is no segment " + sequence));
             }
             try {
-                return copyGroups(sequence, new SegmentScanner(held.get(), badSectors::read));
+                SegmentScanner scanner = new SegmentScanner(held.get(), badSectors::read);
+                return seemsDead && !mayStillHide(sequence, sequence) && table.totals().shardCount() * ROW_BYTES < scanner.end()
+                        ? copyByIndex(sequence, scanner)
+                        : copyGroups(sequence, scanner);
             } finally {
                 held.get().letGo();
             }

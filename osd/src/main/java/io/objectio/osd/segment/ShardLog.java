@@ -90,7 +90,8 @@ public final class ShardLog implements AutoCloseable {
         if (!isClosed(segment)) {
             return new SegmentCompactor.Result.Skipped("segment " + segment + " is not closed");
         }
-        SegmentCompactor.Result result = new SegmentCompactor(segments, table, writer, badSectors, pace).compact(segment);
+        SegmentCompactor.Result result = new SegmentCompactor(segments, table, writer, badSectors, pace).compact(segment,
+                use.counted() && use.liveBytes(segment) == 0);
         if (result instanceof SegmentCompactor.Result.Done) {
             use.gone(segment);
         }

@@ -28,8 +28,8 @@ final class CompactionChoice {
     }
 
     /**
-     * The segment that gives most of those that are more than half dead. Where there is none, the oldest one, if the tombstones that wait for its end
-     * weigh more than what it holds.
+     * The oldest segment if nothing lives in it, as it need not be read. Else the one that gives most of those that are more than half dead. Where there is none,
+     * the oldest one, if the tombstones that wait for its end weigh more than what it holds.
      *
      * @param segments   oldest first
      * @param passedOver those that cannot be compacted; while the oldest is one of them, to move others would free no tombstone
@@ -38,12 +38,14 @@ final class CompactionChoice {
         Optional<SegmentFigures> dead = segments.stream().filter(one -> !passedOver.contains(one.segment()) && worthIt(one))
                 .max(Comparator.comparingLong(SegmentFigures::deadBytes)
                         .thenComparing(Comparator.comparingLong(SegmentFigures::segment).reversed()));
-        if (dead.isPresent() || segments.isEmpty() || passedOver.contains(segments.getFirst().segment())) {
+        if (segments.isEmpty() || passedOver.contains(segments.getFirst().segment())) {
             return dead.map(SegmentFigures::segment);
         }
         SegmentFigures oldest = segments.getFirst();
         long waiting = segments.stream().mapToLong(SegmentFigures::tombstoneBytes).sum() - oldest.tombstoneBytes();
-        return waiting > oldest.liveBytes() + MIN_GAIN_BYTES ? Optional.of(oldest.segment()) : Optional.empty();
+        return oldest.liveBytes() == 0 || (dead.isEmpty() && waiting > oldest.liveBytes() + MIN_GAIN_BYTES)
+                ? Optional.of(oldest.segment())
+                : dead.map(SegmentFigures::segment);
     }
 
     private static boolean worthIt(SegmentFigures one) {

@@ -26,6 +26,14 @@ class CompactionChoiceTest {
     }
 
     @Test
+    void takesTheOldestFirstIfNothingLivesInIt() {
+        List<SegmentFigures> segments = List.of(segment(1, 16 * MIB, 0, 0), segment(2, 32 * MIB, 0, 0), segment(3, 64 * MIB, 0, 0));
+
+        assertThat(choose(segments)).contains(1L);
+        assertThat(CompactionChoice.choose(segments, Set.of(1L))).contains(3L);
+    }
+
+    @Test
     void leavesWhatIsHalfAliveOrGivesLittle() {
         assertThat(choose(List.of(segment(1, 16 * MIB, 8 * MIB, 0), segment(2, 300_000, 100_000, 0)))).isEmpty();
         assertThat(choose(List.of(segment(2, 8192, 0, 0)))).as("nothing to copy: always").isEqualTo(Optional.of(2L));

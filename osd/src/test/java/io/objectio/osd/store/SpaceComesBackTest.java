@@ -46,7 +46,7 @@ class SpaceComesBackTest {
     private static final int LENGTH = 16_000;
 
     private final FaultyDisk disk = new FaultyDisk();
-    private final MemoryIndexes indexes = new MemoryIndexes();
+    private MemoryIndexes indexes = new MemoryIndexes();
     private final ReadMemory memory = new ReadMemory(8L << 20);
     private final AtomicLong nanos = new AtomicLong();
     private final List<DiskStore> open = new ArrayList<>();
@@ -305,11 +305,34 @@ class SpaceComesBackTest {
             return nanos.get();
         });
         put(store, 0, 300);
-        delete(store, LongStream.range(0, 300));
+        delete(store, LongStream.range(1, 300));
 
         pass(store, 40);
 
         assertThat(asked).isTrue();
+    }
+
+    @Test
+    @DisplayName("D7: segments in which nothing lives go unread, oldest first, and nothing deleted comes back with an index made anew")
+    void doesNotReadWhatIsAllDead() throws DiskRefused {
+        DiskStore store = open();
+        put(store, 0, 600);
+        List<Long> dead = store.segments().stream().map(SegmentFigures::segment).toList();
+        put(store, 1000, 1020);
+        delete(store, LongStream.range(0, 600));
+        List<Path> files = dead.stream().map(new DiskLayout(ROOT)::segment).toList();
+        disk.failOn(FaultyDisk.Call.READ, files::contains, 0, DiskIoException.Kind.FAILED, false);
+
+        pass(store, 40);
+
+        assertThat(dead).hasSizeGreaterThan(3);
+        assertThat(store.segments()).extracting(SegmentFigures::segment).doesNotContainAnyElementsOf(dead);
+        assertThat(store.stats().state()).as("no read has failed").isEqualTo(DiskState.HEALTHY);
+        store.close();
+        indexes = new MemoryIndexes();
+        store = open();
+        assertThat(store.stats().shardCount()).isEqualTo(20);
+        assertReads(store, 1000);
     }
 
     /** As {@link #pass}, and in each second a shard is rebuilt onto the disk. */
