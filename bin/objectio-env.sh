@@ -83,6 +83,8 @@ STORE_FLAGS="$STORE_FLAGS -XX:MaxTenuringThreshold=2"
 STORE_FLAGS="$STORE_FLAGS -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=65"
 # Loaded classes do not start a marking: those of the first rebuild did, and everything stood still for 12 to 23 ms.
 STORE_FLAGS="$STORE_FLAGS -XX:MetaspaceSize=128m"
+# Objects of a rebuild are many and small: with shorter headers it fills the heap less often.
+STORE_FLAGS="$STORE_FLAGS -XX:+UseCompactObjectHeaders"
 # The optimizing compiler gets a method after ten times as many calls as usual: it took one of two cores through the whole first rebuild after a start, for
 # code that was over by then (docs/decisions/0013). Vector code is a hundred times slower without it, so the codec's is as early as usual.
 STORE_FLAGS="$STORE_FLAGS -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000"
