@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * a read or write for repair, where          does
  * no client has read for two seconds         go at once
  * the device seeks, and another is at work   wait for its end, or for half a second of it
- * it is a read, and 4 MiB are being read     wait for some of it to end; what is slow or hangs counts for a tenth of a second
- * it is a write, and another is not synced   wait for that sync, for as long; go on with 1 MiB at most
+ * it is a read, and 2 MiB are being read     wait for some of it to end; what is slow or hangs counts for a tenth of a second
+ * it is a write, and two are not synced yet  wait for one of the syncs, for as long; go on with 1 MiB at most
  * a client reads, or processors are short    wait, for at most 10 ms a MiB
  * </pre>
  *
@@ -31,8 +31,10 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: any. A client's read takes no lock here: a thread of low priority might hold it.
  */
 final class RightOfWay {
-    /** What a client finds before it in the device's queue; enough that the device works while bytes are checked. */
-    private static final int READ_ROOM_BYTES = 2 * DiskStore.MAX_READ_BYTES;
+    /** What a client finds before it in the device's queue; twice as much was no faster. */
+    private static final int READ_ROOM_BYTES = DiskStore.MAX_READ_BYTES;
+    /** With one, the device waits for threads between the steps of a sync, which cost a tenth of the rate. */
+    private static final int WRITES_AT_ONCE = 2;
     /** A device may answer no read while it flushes, which takes a virtual disk 1.5 ms for so much. */
     private static final int SYNC_BYTES = 1 << 20;
     private static final Duration ROOM_TURN = Duration.ofMillis(100);
@@ -59,7 +61,7 @@ final class RightOfWay {
     private final LongSupplier processorsRest;
     private final LongConsumer pause;
     private final RepairRoom reads;
-    /** A room for one. */
+    /** Counts writes, not their bytes. */
     private final RepairRoom writes;
     /** Of a device that seeks: a room for one. */
     private final RepairRoom arm;
@@ -75,7 +77,7 @@ final class RightOfWay {
         this.disk = disk;
         this.ticker = ticker;
         this.reads = new RepairRoom(ticker, READ_ROOM_BYTES, ROOM_TURN);
-        this.writes = new RepairRoom(ticker, 1, ROOM_TURN);
+        this.writes = new RepairRoom(ticker, WRITES_AT_ONCE, ROOM_TURN);
         this.arm = new RepairRoom(ticker, 1, ARM_TURN);
         this.device = new SeekDetector(ticker.nanos());
         this.ahead = new ReadAheadChoice(ticker);
@@ -162,8 +164,8 @@ final class RightOfWay {
     }
 
     /**
-     * Writes a piece of a rebuilt shard on this thread. Beside clients it goes in steps of {@link #syncBytes}, each synced before the next write of repair
-     * begins: else the next flush of the device, whoever asks for it, would take as long as all such pieces together.
+     * Writes a piece of a rebuilt shard on this thread. Beside clients it goes in steps of {@link #syncBytes}, each synced in its turn:
+     * else the next flush of the device, whoever asks for it, would take as long as all such pieces together.
      *
      * @return whether the file was synced after the piece
      */

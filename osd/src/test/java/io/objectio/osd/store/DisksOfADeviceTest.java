@@ -11,7 +11,6 @@ import io.objectio.osd.disk.DiskFormatter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Two folders of one file system have one {@link RightOfWay}. */
 class DisksOfADeviceTest extends FaultyStoreFixture {
     private static final int PIECE = DiskStore.MAX_READ_BYTES;
-    private static final int FILL_THE_ROOM = 2;
 
     private final Path other = Path.of(root + "b");
     private final DiskStoreOpener opener = new DiskStoreOpener(disk, indexes, Clock.system(), nanos::get, RandomSource.seeded(3), memory,
@@ -38,9 +36,8 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
     void repairWaitsItsTurnAndClientsDoNot() throws Exception {
         try (DiskStore busy = filled(root); DiskStore beside = filled(other)) {
             disk.hangOnlyReads();
-            List<CompletableFuture<ShardRead>> held = Stream.generate(() -> busy.readInBackground(Shards.id(2), 0, PIECE))
-                    .limit(FILL_THE_ROOM).toList();
-            await().until(() -> IntStream.range(0, FILL_THE_ROOM).allMatch(i -> disk.hangs("back-" + root.getFileName() + "-" + i)));
+            CompletableFuture<ShardRead> held = busy.readInBackground(Shards.id(2), 0, PIECE);
+            await().until(() -> disk.hangs("back-" + root.getFileName() + "-"));
             Runnable endHeld = disk.hangNoMore();
 
             CompletableFuture<ShardRead> small = beside.readInBackground(Shards.id(1), 0, 3000);
@@ -55,7 +52,7 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
                 endHeld.run();
             }
 
-            for (CompletableFuture<ShardRead> read : Stream.concat(held.stream(), Stream.of(small, large)).toList()) {
+            for (CompletableFuture<ShardRead> read : List.of(held, small, large)) {
                 release(read);
             }
             assertThat(get(many).parts().getFirst()).isPresent();
@@ -70,9 +67,9 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
     void writesWaitForTheSyncOfSmallShards(boolean together) throws Exception {
         try (DiskStore busy = filled(root); DiskStore beside = filled(other)) {
             disk.hang();
-            CompletableFuture<WriteResult> small = together
-                    ? busy.putAllInBackground(List.of(Shards.put(Shards.id(10), Shards.bytes(10, 3000)))).getFirst()
-                    : rebuild(busy, 10, 3000);
+            List<CompletableFuture<WriteResult>> small = Stream.of(10, 11).map(i -> together
+                    ? busy.putAllInBackground(List.of(Shards.put(Shards.id(i), Shards.bytes(i, 3000)))).getFirst()
+                    : rebuild(busy, i, 3000)).toList();
 
             CompletableFuture<WriteResult> large = rebuild(beside, 3, PIECE);
             try {
@@ -82,7 +79,7 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
                 disk.resume();
             }
 
-            assertThat(List.of(get(small), get(large))).hasOnlyElementsOfType(WriteResult.Stored.class);
+            assertThat(List.of(get(small.getFirst()), get(small.getLast()), get(large))).hasOnlyElementsOfType(WriteResult.Stored.class);
         }
     }
 

@@ -174,9 +174,9 @@ class RightOfWayTest {
     }
 
     @Test
-    void besideClientsFourMiBAreReadAtATime() {
+    void besideClientsTwoMiBAreReadAtATime() {
         clientHasRead();
-        beginReads(10, MIB / 2);
+        beginReads(10, MIB / 4);
         assertThat(begun).hasValue(8);
 
         held.getFirst().complete(null);
@@ -184,24 +184,25 @@ class RightOfWayTest {
     }
 
     @Test
-    void aLogIsGivenMoreOnlyWhenAllThatCameBeforeIsAnswered() {
+    void aThirdWriteWaitsUntilAllShardsOfAnotherAreAnswered() {
         clientHasRead();
         List<CompletableFuture<Void>> first = beginLog();
         List<CompletableFuture<Void>> _ = beginLog();
         first.getLast().complete(null);
         List<CompletableFuture<Void>> _ = beginLog();
-        assertThat(begun).hasValue(1);
+        assertThat(begun).hasValue(2);
 
         first.getFirst().completeExceptionally(new IllegalStateException("one that fails has ended, too"));
-        await().until(() -> begun.get() == 2);
+        await().until(() -> begun.get() == 3);
     }
 
     @Test
     void pieceOfAFileWaitsForTheSyncOfALogAndReadsDoNot() throws Exception {
         clientHasRead();
         List<CompletableFuture<Void>> logged = beginLog();
-        beginReads(4, MIB);
-        assertThat(begun).hasValue(5);
+        List<CompletableFuture<Void>> _ = beginLog();
+        beginReads(4, MIB / 2);
+        assertThat(begun).hasValue(6);
         try (DiskFile file = new FaultyDisk().open(Path.of("/shard"), DiskIo.Mode.CREATE_LARGE)) {
             FutureTask<Boolean> write = new FutureTask<>(() -> way.writeForRepair(file, ByteBuffer.allocateDirect(MIB), 0));
             begin(write);
@@ -217,10 +218,11 @@ class RightOfWayTest {
         clientHasRead();
         List<CompletableFuture<Void>> _ = beginLog();
         List<CompletableFuture<Void>> _ = beginLog();
-        assertThat(begun).hasValue(1);
+        List<CompletableFuture<Void>> _ = beginLog();
+        assertThat(begun).hasValue(2);
 
         now.addAndGet(100 * MILLI);
-        await().until(() -> begun.get() == 2);
+        await().until(() -> begun.get() == 3);
     }
 
     @Test
@@ -230,8 +232,9 @@ class RightOfWayTest {
             throw new IllegalStateException("broken");
         })).hasMessage("broken");
         List<CompletableFuture<Void>> _ = beginLog();
+        List<CompletableFuture<Void>> _ = beginLog();
 
-        assertThat(begun).hasValue(1);
+        assertThat(begun).hasValue(2);
     }
 
     @ParameterizedTest(name = "clients: {0}, seeks: {1}")
@@ -260,7 +263,7 @@ class RightOfWayTest {
     @Test
     void readsThatHangDoNotStopTheOtherDisksOfTheDevice() {
         clientHasRead();
-        beginReads(5, MIB);
+        beginReads(5, MIB / 2);
         assertThat(begun).hasValue(4);
 
         now.addAndGet(100 * MILLI);
@@ -274,7 +277,7 @@ class RightOfWayTest {
             now.addAndGet(100 * MILLI);
             return way.forRepair(MIB, now::get);
         });
-        beginReads(5, MIB);
+        beginReads(5, MIB / 2);
 
         assertThat(begun).hasValue(4);
     }
@@ -285,7 +288,7 @@ class RightOfWayTest {
         assertThatThrownBy(() -> way.forRepair(MIB, () -> {
             throw new IllegalStateException("broken");
         })).hasMessage("broken");
-        beginReads(4, MIB);
+        beginReads(4, MIB / 2);
 
         assertThat(begun).hasValue(4);
     }

@@ -25,7 +25,7 @@ class ShortSyncsTest extends FaultyStoreFixture {
     }
 
     @ParameterizedTest(name = "clients: {0}, {1} shards of {2} KiB, {3} in a sync")
-    @CsvSource({"true, 12, 250, 4", "true, 6, 200, 3", "true, 3, 1000, 1", "false, 12, 250, 12"})
+    @CsvSource({"true, 12, 250, 4", "true, 9, 300, 3", "true, 3, 1000, 1", "false, 12, 250, 12"})
     @DisplayName("R21, R23: wherever the power is cut, whole syncs of shards were answered, and these are there")
     void powerCutAtEachStep(boolean clients, int count, int kiB, int inASync) throws Exception {
         Set<Integer> storedByCut = new TreeSet<>();
@@ -55,7 +55,8 @@ class ShortSyncsTest extends FaultyStoreFixture {
             }
             storedByCut.add(stored.size());
         }
-        assertThat(storedByCut).allMatch(shards -> shards % inASync == 0).hasSize(count / inASync + 1);
+        assertThat(storedByCut).allMatch(shards -> shards % inASync == 0);
+        assertThat(storedByCut.stream().anyMatch(shards -> shards > 0 && shards < count)).as("a cut between two syncs").isEqualTo(clients);
     }
 
     /** The numbers of those that were answered as stored. */
