@@ -335,6 +335,28 @@ class SpaceComesBackTest {
         assertReads(store, 1000);
     }
 
+    @Test
+    @DisplayName("D7: a segment in which no shard lives is read for its tombstones while an older one stays")
+    void keepsTombstonesOfWhatIsAllDead() throws DiskRefused {
+        DiskStore store = open();
+        put(store, 0, 60);
+        put(store, 1000, 1300);
+        delete(store, LongStream.of(5));
+        put(store, 1300, 1600);
+        List<Long> before = store.segments().stream().map(SegmentFigures::segment).toList();
+        delete(store, LongStream.range(1000, 1600));
+
+        pass(store, 60);
+
+        assertThat(store.segments()).extracting(SegmentFigures::segment).contains(before.getFirst())
+                .doesNotContainAnyElementsOf(before.subList(1, before.size()));
+        store.close();
+        indexes = new MemoryIndexes();
+        store = open();
+        assertThat(store.read(Shards.id(5), 0, 1).join()).isInstanceOf(ShardRead.Absent.class);
+        assertThat(store.stats().shardCount()).isEqualTo(59);
+    }
+
     /** As {@link #pass}, and in each second a shard is rebuilt onto the disk. */
     private void passBesideRepair(DiskStore store, int seconds) {
         for (int i = 0; i < seconds; i++) {
