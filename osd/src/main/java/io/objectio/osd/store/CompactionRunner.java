@@ -33,8 +33,8 @@ final class CompactionRunner {
     private static final Logger log = LoggerFactory.getLogger(CompactionRunner.class);
     /** Ticks without a write after which the segment in use counts as left. */
     private static final int IDLE_TICKS = 5;
-    /** A segment in use of the least size with less in it is not ended: the next one would cost more than it gives. */
-    private static final long MIN_ROLL_BYTES = 4 << 20;
+    /** A segment in use of the least size with less in it is not ended. With more, four times as much of the next one is written in advance, which an end gives back. */
+    private static final long MIN_ROLL_BYTES = 1 << 20;
     private static final int RETRY_TICKS = 60;
     /** How much faster it goes on a full disk. */
     private static final int FULL_TIMES = 4;

@@ -2,6 +2,7 @@ package io.objectio.osd.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.Incarnation;
@@ -64,9 +65,11 @@ class SpaceComesBackTest {
 
     private DiskStore open() throws DiskRefused { return open(nanos::get); }
 
-    private DiskStore open(Ticker ticker) throws DiskRefused {
+    private DiskStore open(Ticker ticker) throws DiskRefused { return open(ticker, CONFIG); }
+
+    private DiskStore open(Ticker ticker, DiskStoreConfig config) throws DiskRefused {
         DiskStore store = new DiskStoreOpener(disk, indexes, Clock.system(), ticker, RandomSource.seeded(7), memory, new SpaceLedger())
-                .open(ROOT, CLUSTER, CONFIG, (_, _, _) -> {});
+                .open(ROOT, CLUSTER, config, (_, _, _) -> {});
         open.add(store);
         return store;
     }
@@ -355,6 +358,21 @@ class SpaceComesBackTest {
         store = open();
         assertThat(store.read(Shards.id(5), 0, 1).join()).isInstanceOf(ShardRead.Absent.class);
         assertThat(store.stats().shardCount()).isEqualTo(59);
+    }
+
+    @Test
+    @DisplayName("D7: three MiB of deleted shards do not keep their segment, and with it the zeros of the next one")
+    void endsASegmentWithAFewDeadMiB() throws DiskRefused, DiskIoException {
+        DiskStore store = open(nanos::get, CONFIG.withLog(DiskStoreConfig.DEFAULT.log()));
+        put(store, 0, 200);
+        delete(store, LongStream.range(0, 200));
+        Path first = new DiskLayout(ROOT).segment(1);
+        assertThat(disk.identify(first)).isPresent();
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> {
+            pass(store, 1);
+            return disk.identify(first).isEmpty();
+        });
     }
 
     /** As {@link #pass}, and in each second a shard is rebuilt onto the disk. */
