@@ -2,7 +2,10 @@ package io.objectio.osd.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.osd.disk.DiskIoException;
+import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.FaultyDisk;
+import io.objectio.osd.disk.FaultyDisk.Call;
 import io.objectio.osd.disk.FaultyDisk.Loss;
 import io.objectio.osd.index.MemoryIndexes;
 import io.objectio.osd.segment.LogConfig;
@@ -35,10 +38,7 @@ class ShortSyncsTest extends FaultyStoreFixture {
             MemoryIndexes with = indexes.copy();
             List<Integer> stored;
             try (DiskStore store = open(copy, with)) {
-                assertThat(get(put(store, count))).as("the segment is made").isInstanceOf(WriteResult.Stored.class);
-                if (clients) {
-                    release(store.read(Shards.id(count), 0, 1));
-                }
+                prepare(store, clients);
                 copy.cutPowerAt(at);
                 stored = rebuild(store, count, kiB << 10);
                 if (!copy.powerIsCut()) {
@@ -56,7 +56,26 @@ class ShortSyncsTest extends FaultyStoreFixture {
             storedByCut.add(stored.size());
         }
         assertThat(storedByCut).allMatch(shards -> shards % inASync == 0);
-        assertThat(storedByCut.stream().anyMatch(shards -> shards > 0 && shards < count)).as("a cut between two syncs").isEqualTo(clients);
+    }
+
+    @ParameterizedTest(name = "clients: {0}")
+    @CsvSource({"true, 4, 8", "false, 12, 12"})
+    @DisplayName("R23: beside clients the first sync of 3 MiB takes one turn's shards or two, and without them all")
+    void firstSyncIsShort(boolean clients, int least, int most) throws Exception {
+        try (DiskStore store = open()) {
+            prepare(store, clients);
+            disk.failOn(Call.SYNC, new DiskLayout(root).segment(1)::equals, 1, DiskIoException.Kind.FAILED, false);
+
+            assertThat(rebuild(store, 12, 250 << 10)).hasSizeBetween(least, most);
+        }
+    }
+
+    /** Afterwards the first segment is in use. */
+    private static void prepare(DiskStore store, boolean clients) throws Exception {
+        assertThat(get(put(store, 1000))).isInstanceOf(WriteResult.Stored.class);
+        if (clients) {
+            release(store.read(Shards.id(1000), 0, 1));
+        }
     }
 
     /** The numbers of those that were answered as stored. */
