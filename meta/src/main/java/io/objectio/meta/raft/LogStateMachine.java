@@ -66,6 +66,7 @@ final class LogStateMachine<R> extends BaseStateMachine {
     private final Progress progress;
     private volatile long handedOver;
     private volatile LongConsumer beforeSync = _ -> {};
+    private volatile Runnable beforeLogCloses = () -> {};
     private volatile Optional<Checkpoints.Checkpoint> latest;
 
     /** leaderReady is called when this member leads and has applied all that was committed before. */
@@ -338,15 +339,20 @@ final class LogStateMachine<R> extends BaseStateMachine {
         }
     }
 
+    /** Runs when the state is closed and the log is next, whoever ends the division; no lock of the log is held. */
+    void beforeLogCloses(Runnable action) {
+        beforeLogCloses = action;
+    }
+
     /** Called by Ratis when all that is committed was handed over. */
     @Override
     public void close() throws IOException {
         applier.close();
         progress.close();
-        try {
-            state.flush();
+        try (ReplicatedState<R> last = state) {
+            last.flush();
         } finally {
-            state.close();
+            beforeLogCloses.run();
         }
         getLifeCycle().checkStateAndClose();
     }

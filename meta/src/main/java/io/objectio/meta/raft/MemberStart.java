@@ -176,6 +176,7 @@ final class MemberStart<R> {
                 }
                 guardWatch.syncs(index);
             });
+            machine.beforeLogCloses(() -> CacheEviction.end(division.getRaftLog()));
             try {
                 RatisExits.start(server);
             } catch (IOException e) {
