@@ -55,6 +55,8 @@ public final class NodeProcess {
     private final MetricsRegistry metrics = new MetricsRegistry().withJvm();
     private final Scheduler scheduler;
     private final NettyTransport transport;
+    /** Only of an OSD. All that OSDs ask each other is repair or scrub (docs/decisions/0042). */
+    private final Optional<NettyTransport> betweenOsds;
     private final Rpc rpc;
     private final Optional<NodeTls> tls;
     private final Optional<RpcTls> rpcTls;
@@ -87,9 +89,16 @@ public final class NodeProcess {
         this.scheduler = resources.add("scheduler", new SystemScheduler("scheduler"));
         int loops = eventLoops > 0 ? eventLoops : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         this.transport = resources.add("network", NettyTransport.start(loops));
-        this.rpc = resources.add("rpc",
-                new NettyRpc(transport, rpcTls, self, Credential.allowed(secret), ClientConfig.DEFAULT.withConnections(loops), ticker,
-                        scheduler, random));
+        this.betweenOsds = role == RpcPeer.Role.OSD
+                ? Optional.of(resources.add("network between OSDs", transport.startBackground(loops)))
+                : Optional.empty();
+        Rpc usual = client(transport, loops);
+        this.rpc = resources.add("rpc", betweenOsds.<Rpc>map(back -> new OsdCallsApart(usual, client(back, loops))).orElse(usual));
+    }
+
+    private Rpc client(NettyTransport on, int connections) {
+        return new NettyRpc(on, rpcTls, self, Credential.allowed(secret), ClientConfig.DEFAULT.withConnections(connections), ticker,
+                scheduler, random);
     }
 
     /**
@@ -134,6 +143,7 @@ public final class NodeProcess {
         CredentialLookup lookup = CredentialLookup.nodesAndClients(secret, clients.orElse((_, _) -> Optional.empty()));
         NettyRpcServer server = resources.add("server", new NettyRpcServer(transport, rpcTls, clients.isPresent(), self, lookup, handler,
                 ServerConfig.DEFAULT, scheduler, random));
+        betweenOsds.ifPresent(loops -> server.serveInBackground(RpcPeer.Role.OSD, loops));
         try {
             server.start(listen.host(), listen.port());
             return server;

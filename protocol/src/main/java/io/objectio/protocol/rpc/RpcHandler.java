@@ -12,7 +12,7 @@ public interface RpcHandler {
 
     /**
      * Does handling this request do no more than put it in a queue, and does its order among others not matter? Then whoever asks from within
-     * the same process does it on its own thread, and none is woken for it.
+     * the same process does it on its own thread, and none is woken for it; so does an event loop of the background.
      */
     default boolean handsOver(Message request) { return false; }
 

@@ -7,6 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
 import io.netty.handler.codec.DecoderException;
 import io.objectio.common.buffer.Payload;
 import io.objectio.protocol.rpc.Message;
@@ -20,6 +21,7 @@ import io.objectio.protocol.wire.WireException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +39,11 @@ import org.slf4j.LoggerFactory;
 final class FrameChannel extends ChannelInboundHandlerAdapter {
     /** What a side does with its connection. All on the event loop. */
     interface Side {
+        /** Where the connection goes on, if not on its present event loop. Only for the side that answers. */
+        default Optional<EventLoop> loopFor(Outcome.Proven peer) {
+            return Optional.empty();
+        }
+
         /** Both have proven themselves; frames may flow. */
         void opened(Outcome.Proven peer);
 
@@ -111,6 +118,29 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
             payload.release();
         }
         Handshake.Step step = handshake.receive(message);
+        Optional<EventLoop> other = step.outcome() instanceof Outcome.Proven proven ? side.loopFor(proven) : Optional.empty();
+        if (other.isPresent()) {
+            move(channel, other.get(), () -> goOn(channel, step));
+        } else {
+            goOn(channel, step);
+        }
+    }
+
+    /** Nothing is under way meanwhile: the caller waits for our proof, which is sent from there. */
+    private static void move(Channel channel, EventLoop to, Runnable then) {
+        var _ = channel.deregister().addListener(_ -> {
+            if (channel.isOpen()) {
+                // Netty closes a channel that it cannot register.
+                var _ = to.register(channel).addListener(registered -> {
+                    if (registered.isSuccess()) {
+                        then.run();
+                    }
+                });
+            }
+        });
+    }
+
+    private void goOn(Channel channel, Handshake.Step step) {
         step.send().forEach(answer -> send(channel, answer));
         switch (step.outcome()) {
             case Outcome.Going() -> {

@@ -12,6 +12,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Scheduler;
 import io.objectio.protocol.rpc.RpcHandler;
+import io.objectio.protocol.rpc.RpcPeer;
 import io.objectio.protocol.rpc.handshake.CredentialLookup;
 import io.objectio.protocol.rpc.handshake.Evidence;
 import io.objectio.protocol.rpc.handshake.Handshake;
@@ -19,7 +20,9 @@ import io.objectio.protocol.rpc.handshake.Identity;
 import io.objectio.protocol.rpc.transport.Dispatcher;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,7 @@ public final class NettyRpcServer implements AutoCloseable {
     private final boolean clients;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final AtomicInteger open = new AtomicInteger();
+    private final Map<RpcPeer.Role, NettyTransport> background = new ConcurrentHashMap<>();
     private @Nullable Channel listener;
 
     /**
@@ -69,6 +73,11 @@ public final class NettyRpcServer implements AutoCloseable {
         this.config = config;
         this.scheduler = scheduler;
         this.random = random;
+    }
+
+    /** Peers of that role that connect from now on are served by these loops, which are of {@link NettyTransport#startBackground} and stay the caller's. */
+    public void serveInBackground(RpcPeer.Role role, NettyTransport loops) {
+        background.put(role, loops);
     }
 
     /**
@@ -125,10 +134,11 @@ public final class NettyRpcServer implements AutoCloseable {
             channel.pipeline().addLast(handler);
             evidence = RpcTls.evidence(handler);
         }
-        ServerConnection side = new ServerConnection(channel, dispatcher, CONNECTIONS.incrementAndGet(), config.maxQueuedResponseBytes());
+        ServerConnection side = new ServerConnection(channel, dispatcher, CONNECTIONS.incrementAndGet(), config.maxQueuedResponseBytes(),
+                role -> Optional.ofNullable(background.get(role)).map(loops -> loops.group().next()));
         FrameChannel frames = new FrameChannel(channel.alloc(), Handshake.answering(self, credentials, evidence, random), false, side);
         channel.pipeline().addLast(frames);
-        Scheduler.Cancellable timeout = scheduler.schedule(config.handshakeTimeout(), () -> channel.eventLoop().execute(() -> {
+        Scheduler.Cancellable timeout = scheduler.schedule(config.handshakeTimeout(), () -> onItsLoop(channel, () -> {
             if (!frames.isOpen() && channel.isOpen()) {
                 log.warn("event=handshake-timeout peer={} millis={}", channel.remoteAddress(), config.handshakeTimeout().toMillis());
                 frames.close(channel, "no handshake within " + config.handshakeTimeout().toMillis() + " ms");
@@ -140,6 +150,15 @@ public final class NettyRpcServer implements AutoCloseable {
         });
     }
 
+    /** Never waits. The channel may move to another while the action waits. */
+    private static void onItsLoop(Channel channel, Runnable action) {
+        if (channel.eventLoop().inEventLoop()) {
+            action.run();
+        } else {
+            channel.eventLoop().execute(() -> onItsLoop(channel, action));
+        }
+    }
+
     /** Stops listening and closes all connections; requests with the handler go on, their answers go nowhere. */
     @Override
     public void close() {
@@ -147,6 +166,11 @@ public final class NettyRpcServer implements AutoCloseable {
         if (channel != null) {
             var _ = channel.close().awaitUninterruptibly();
         }
+        connections.forEach(one -> onItsLoop(one, () -> {
+            var _ = one.close();
+        }));
+        var _ = connections.newCloseFuture().awaitUninterruptibly();
+        // Also those that were accepted and are not known yet.
         var _ = connections.close().awaitUninterruptibly();
     }
 }

@@ -16,6 +16,8 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.objectio.common.lifecycle.LowPriority;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,22 +41,29 @@ public final class NettyTransport implements AutoCloseable {
     private final boolean epoll;
     private final EventLoopGroup group;
 
-    private NettyTransport(boolean epoll, int eventLoops) {
+    private NettyTransport(boolean epoll, int eventLoops, ThreadFactory threads) {
         this.epoll = epoll;
         IoHandlerFactory factory = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        this.group = new MultiThreadIoEventLoopGroup(eventLoops, Thread.ofPlatform().name("rpc-", 0).daemon().factory(), factory);
+        this.group = new MultiThreadIoEventLoopGroup(eventLoops, threads, factory);
     }
 
     /** Starts with the best that this machine has. */
     public static NettyTransport start(int eventLoops) {
         boolean epoll = Epoll.isAvailable();
         log.info("event=rpc-transport-started io={} eventLoops={}", epoll ? "epoll" : "nio", eventLoops);
-        return new NettyTransport(epoll, eventLoops);
+        return new NettyTransport(epoll, eventLoops, usualThreads());
     }
 
     /** Starts with NIO, which every machine has. */
     public static NettyTransport startNio(int eventLoops) {
-        return new NettyTransport(false, eventLoops);
+        return new NettyTransport(false, eventLoops, usualThreads());
+    }
+
+    private static ThreadFactory usualThreads() { return Thread.ofPlatform().name("rpc-", 0).daemon().factory(); }
+
+    /** Further loops of the same kind, of {@link LowPriority}: for connections that may wait while clients are served. The caller closes them. */
+    public NettyTransport startBackground(int eventLoops) {
+        return new NettyTransport(epoll, eventLoops, LowPriority.threads("rpc-back-"));
     }
 
     EventLoopGroup group() { return group; }

@@ -1,6 +1,7 @@
 package io.objectio.protocol.rpc.netty;
 
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.objectio.common.buffer.Payload;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.RpcException;
@@ -11,6 +12,8 @@ import io.objectio.protocol.rpc.transport.Frames;
 import io.objectio.protocol.wire.ControlMessage;
 import io.objectio.protocol.wire.FrameHeader;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The answering side of a connection. A peer that does not read its responses is not read from either: above the bound reading stops, below
  * half of it reading goes on.
+ *
+ * <p>A connection may go on in the background. Its requests are then handled where it began, in their order, unless they are only {@link Dispatcher#handsOver handed over}:
+ * a thread that the handler starts would keep the low priority, and serve clients with it.
  */
 final class ServerConnection implements FrameChannel.Side, Outbox.Sender {
     private static final Logger log = LoggerFactory.getLogger(ServerConnection.class);
@@ -27,16 +33,25 @@ final class ServerConnection implements FrameChannel.Side, Outbox.Sender {
     private final Dispatcher dispatcher;
     private final long connection;
     private final long maxQueuedBytes;
+    private final EventLoop usualLoop;
+    private final Function<RpcPeer.Role, Optional<EventLoop>> background;
     private @Nullable RpcPeer peer;
     private boolean paused;
 
-    ServerConnection(Channel channel, Dispatcher dispatcher, long connection, long maxQueuedBytes) {
+    /** background: the loop for a peer of that role; empty where it stays. */
+    ServerConnection(Channel channel, Dispatcher dispatcher, long connection, long maxQueuedBytes,
+            Function<RpcPeer.Role, Optional<EventLoop>> background) {
         this.channel = channel;
+        this.usualLoop = channel.eventLoop();
+        this.background = background;
         this.outbox = new Outbox(this);
         this.dispatcher = dispatcher;
         this.connection = connection;
         this.maxQueuedBytes = maxQueuedBytes;
     }
+
+    @Override
+    public Optional<EventLoop> loopFor(Outcome.Proven proven) { return background.apply(proven.role()); }
 
     @Override
     public void opened(Outcome.Proven proven) {
@@ -63,8 +78,25 @@ final class ServerConnection implements FrameChannel.Side, Outbox.Sender {
             answer(header.requestId(), new ControlMessage.Failure(e.code(), String.valueOf(e.getMessage())));
             return;
         }
-        dispatcher.dispatch(request, from, response -> answer(header.requestId(), response));
+        if (usualLoop.inEventLoop() || dispatcher.handsOver(request)) {
+            dispatch(header.requestId(), request, from);
+        } else {
+            onUsualLoop(() -> dispatch(header.requestId(), request, from));
+        }
         pace(); // at once: Netty reads up to sixteen times before it turns to its tasks
+    }
+
+    private void dispatch(long requestId, Message request, RpcPeer from) {
+        dispatcher.dispatch(request, from, response -> answer(requestId, response));
+    }
+
+    /** Here and now where that is this one, or has ended. */
+    private void onUsualLoop(Runnable handling) {
+        if (usualLoop.inEventLoop() || usualLoop.isShuttingDown()) {
+            handling.run();
+        } else {
+            usualLoop.execute(handling);
+        }
     }
 
     /** Any thread. */
@@ -104,7 +136,7 @@ final class ServerConnection implements FrameChannel.Side, Outbox.Sender {
         RpcPeer gone = peer;
         if (gone != null) {
             log.info("event=peer-disconnected role={} name={} connection={} reason=\"{}\"", gone.role(), gone.name(), connection, why);
-            dispatcher.disconnected(gone);
+            onUsualLoop(() -> dispatcher.disconnected(gone));
         }
     }
 }

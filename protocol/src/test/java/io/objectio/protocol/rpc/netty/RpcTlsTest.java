@@ -57,6 +57,7 @@ class RpcTlsTest {
     Path directory;
     private final SystemScheduler scheduler = new SystemScheduler("test");
     private final NettyTransport transport = NettyTransport.start(1);
+    private final NettyTransport background = transport.startBackground(1);
     private ClusterAuthority authority;
     private NettyRpcServer server;
     private final SslProvider answering;
@@ -77,12 +78,15 @@ class RpcTlsTest {
                 (_, peer) -> CompletableFuture.completedFuture(new MetaResponse.SessionAlive(peer.name().length())), ServerConfig.DEFAULT,
                 scheduler,
                 RandomSource.secure());
+        // So connections of OSDs change their event loop with TLS set up, and the others stay.
+        server.serveInBackground(RpcPeer.Role.OSD, background);
         server.start("127.0.0.1", 0);
     }
 
     @AfterEach
     void close() {
         server.close();
+        background.close();
         transport.close();
         scheduler.close();
     }
