@@ -11,7 +11,9 @@ import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.store.Shards;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +129,7 @@ class LogCrashTest {
         return good;
     }
 
-    /** Groups, deletions, rolling over segments, a checkpoint and the mark; stops at the first thing that is not acknowledged. */
+    /** Groups, deletions, rolling over segments, a checkpoint, the mark and both kinds of compaction; stops at the first thing that is not acknowledged. */
     private static void script(LogHarness harness, Told told) throws IndexException, DiskIoException {
         boolean good = put(harness, told, 900, 1, 2, 3) && put(harness, told, 5000, 4) && delete(harness, told, 2)
                 && put(harness, told, 9000, 5, 6);
@@ -141,14 +143,31 @@ class LogCrashTest {
         }
         harness.step();
         if (put(harness, told, 12_000, 11) && put(harness, told, 20_000, 12) && put(harness, told, 20_000, 13)) {
-            compact(harness);
-            put(harness, told, 300, 14);
+            compact(harness, 1, CopyPace.UNBOUNDED);
+            if (put(harness, told, 300, 14)) {
+                removeOldestUnread(harness, told);
+            }
         }
     }
 
-    private static void compact(LogHarness harness) throws IndexException {
+    /** Deletes all that lives in the oldest segment, which then goes by the word of the index. */
+    private static void removeOldestUnread(LogHarness harness, Told told) throws IndexException {
+        int _ = harness.log().countPage();
+        long oldest = Collections.min(harness.log().closedSegments().keySet());
+        List<Long> living = harness.digest().entrySet().stream().filter(row -> row.getValue().segment() == oldest)
+                .map(row -> row.getKey().blob().counter()).sorted().toList();
+        assertThat(living).isNotEmpty();
+        if (living.stream().allMatch(number -> delete(harness, told, number))) {
+            List<Integer> paced = new ArrayList<>();
+            compact(harness, oldest, paced::add);
+            assertThat(paced).as("no group of the segment is read").allMatch(bytes -> bytes < 4096);
+            assertThat(harness.disk.powerIsCut() || !harness.log().closedSegments().containsKey(oldest)).isTrue();
+        }
+    }
+
+    private static void compact(LogHarness harness, long segment, CopyPace pace) throws IndexException {
         try {
-            harness.whileWriting(() -> harness.log().compact(1, CopyPace.UNBOUNDED));
+            harness.whileWriting(() -> harness.log().compact(segment, pace));
         } catch (DiskIoException e) {
             assertThat(harness.disk.powerIsCut()).isTrue();
         } catch (InterruptedException e) {
