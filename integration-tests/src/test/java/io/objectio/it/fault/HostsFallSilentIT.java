@@ -67,6 +67,9 @@ class HostsFallSilentIT {
                 "4");
                 S3Client client = cluster.clientWithoutRetries(0)) {
             client.createBucket(request -> request.bucket(BUCKET));
+            // The first groups may have been made of two hosts. They spread within seconds, but only while they are empty.
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+                    OperatorCli.run(cluster.data(), "cluster", "status", "-o", "json").out()).containsPattern("\"crowded_groups\" ?: ?0"));
             assertThat(OperatorCli.run(cluster.data(), "repair", "pause").exitCode()).isZero();
             Runnable fault = killed ? () -> cluster.kill("osd2") : () -> cluster.silence("osd2");
 
