@@ -20,6 +20,7 @@ import io.objectio.protocol.rpc.handshake.Identity;
 import io.objectio.protocol.rpc.transport.Dispatcher;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -166,11 +167,14 @@ public final class NettyRpcServer implements AutoCloseable {
         if (channel != null) {
             var _ = channel.close().awaitUninterruptibly();
         }
-        connections.forEach(one -> onItsLoop(one, () -> {
+        List<Channel> known = List.copyOf(connections);
+        known.forEach(one -> onItsLoop(one, () -> {
             var _ = one.close();
         }));
-        var _ = connections.newCloseFuture().awaitUninterruptibly();
-        // Also those that were accepted and are not known yet.
+        for (Channel one : known) {
+            var _ = one.closeFuture().awaitUninterruptibly();
+        }
+        // Those that were accepted and not known yet, which are far from a move.
         var _ = connections.close().awaitUninterruptibly();
     }
 }
