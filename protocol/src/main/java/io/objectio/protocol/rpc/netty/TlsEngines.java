@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * optimizing compiler has come to it, and a daemon that was just started missed its deadlines meanwhile (docs/decisions/0040). Certificates are judged
  * by the same Java code under both. Threads: any.
  */
-public final class TlsEngines {
+final class TlsEngines {
 
     private static final Logger log = LoggerFactory.getLogger(TlsEngines.class);
 
@@ -21,7 +21,7 @@ public final class TlsEngines {
     private TlsEngines() {}
 
     /** The fastest that can prove a key of this algorithm. Where that is the JDK's, the log says why. */
-    public static SslProvider forKey(String algorithm) {
+    static SslProvider forKey(String algorithm) {
         if (!OpenSsl.isAvailable()) {
             log.warn(
                     "TLS is the JDK's, which is slow after a start: BoringSSL cannot be loaded. If the temporary folder is mounted noexec, "
