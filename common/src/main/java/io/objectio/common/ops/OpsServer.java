@@ -24,17 +24,21 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Serves {@code /health/live}, {@code /health/ready} (200, or 503 with reasons in JSON) and {@code /metrics}. It is not authenticated and
  * therefore listens where the config says, by default on loopback only.
  */
 public final class OpsServer implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(OpsServer.class);
     private static final int MAX_REQUEST_BYTES = 16 << 10;
 
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -99,6 +103,18 @@ public final class OpsServer implements AutoCloseable {
                 case "/metrics" -> metrics(context, uri);
                 default ->
                     answer(context, HttpResponseStatus.NOT_FOUND, "text/plain", "there are /health/live, /health/ready and /metrics\n");
+            }
+        }
+
+        /** As when the state that a metric is read from is being replaced. */
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            if (cause instanceof IOException) {
+                log.debug("a connection for health or metrics broke", cause);
+                var _ = context.close();
+            } else {
+                log.warn("a question for health or metrics could not be answered", cause);
+                answer(context, HttpResponseStatus.INTERNAL_SERVER_ERROR, "text/plain", "no answer now, the log says why\n");
             }
         }
 

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class OpsServerTest {
     @Test
@@ -49,6 +50,19 @@ class OpsServerTest {
                 List::of);
                 HttpClient client = HttpClient.newHttpClient()) {
             assertThat(get(client, server, "/health").headers().firstValue("connection")).contains("close");
+        }
+    }
+
+    @Test
+    @Timeout(30)
+    void aMetricThatCannotBeReadLeavesNoScraperWaiting() throws Exception {
+        MetricsRegistry metrics = new MetricsRegistry();
+        metrics.gauge("objectio_test_level", "Level.", _ -> {
+            throw new IllegalStateException("the store is closed");
+        });
+        try (OpsServer server = OpsServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), metrics, List::of);
+                HttpClient client = HttpClient.newHttpClient()) {
+            assertThat(get(client, server, "/metrics").statusCode()).isEqualTo(500);
         }
     }
 
