@@ -72,6 +72,7 @@ public final class MetaMain {
             meta.start();
             node.resources().add("metadata node", meta);
             node.serve(HostPort.parse(config.listen()), Optional.of(meta.clients()), meta.handler());
+            MetaNode.register(node.metrics(), () -> Optional.of(meta));
             node.serveOps(HostPort.parse(config.opsListen()), meta::obstacles);
             if (!meta.isMember()) {
                 if (config.join().isEmpty()) {

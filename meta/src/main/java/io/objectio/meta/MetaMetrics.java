@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 final class MetaMetrics {
     private MetaMetrics() {}
 
-    /** service: empty while the node does not run. */
+    /** service: empty while the node does not run, or has no state yet. */
     static void register(MetricsRegistry metrics, Supplier<Optional<MetaService>> service) {
         metrics.gauge("objectio_osd_up", "Whether an OSD is UP (1) or DOWN (0), from the metadata's rows",
                 sample -> service.get().flatMap(MetaService::map).map(ClusterMap::osds).orElse(List.of())
@@ -26,5 +26,8 @@ final class MetaMetrics {
                     }
                     sample.is((double) now.lost(), "unrepairable");
                 }), "missing");
+        metrics.gauge("objectio_objects_exposed",
+                "Objects that lack no shard and would not survive the loss of one failure domain, though the disks allow better",
+                sample -> service.get().ifPresent(now -> sample.is((double) now.exposedObjects())));
     }
 }

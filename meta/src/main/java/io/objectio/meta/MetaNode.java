@@ -133,7 +133,8 @@ public final class MetaNode implements AutoCloseable {
 
     /** Shows how whole the objects are, as the state of that node has it; once for each registry. */
     public static void register(MetricsRegistry metrics, Supplier<Optional<MetaNode>> node) {
-        MetaMetrics.register(metrics, () -> node.get().flatMap(found -> found.running.map(now -> now.service())));
+        MetaMetrics.register(metrics, () -> node.get().flatMap(found -> found.running).map(Running::service)
+                .filter(service -> service.whenInitialised().isDone()));
         metrics.gauge("objectio_metadata_damaged", "Whether the scrub has found a damaged file of this metadata node (1) or not (0)",
                 sample -> node.get().flatMap(found -> found.running)
                         .ifPresent(now -> sample.is(now.member().damage().isPresent() ? 1 : 0)));

@@ -217,17 +217,25 @@ public final class DevClusterProcess implements AutoCloseable {
 
     /** Until its health says so. */
     public void awaitReady(String node) {
-        int role = node.startsWith("meta") ? 100 : node.startsWith("osd") ? 200 : 0;
-        int instance = Integer.parseInt(node.replaceAll("\\D", ""));
-        int ops = portBase + role + 10 * (instance - 1) + 2;
         await(node + " is ready", () -> {
-            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), ops)) {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), opsPort(node))) {
                 socket.getOutputStream().write("GET /health/ready HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 return new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII).endsWith(" 200");
             } catch (IOException e) {
                 return false;
             }
         });
+    }
+
+    /** The text of all its metrics. */
+    public String metrics(String node) throws IOException, InterruptedException {
+        return StoreNumbers.metricsAt(opsPort(node));
+    }
+
+    private int opsPort(String node) {
+        int role = node.startsWith("meta") ? 100 : node.startsWith("osd") ? 200 : 0;
+        int instance = Integer.parseInt(node.replaceAll("\\D", ""));
+        return portBase + role + 10 * (instance - 1) + 2;
     }
 
     private void await(String what, BooleanSupplier condition) {

@@ -56,7 +56,10 @@ public final class StoreNumbers {
     /** The text of those with these names; none: of all. */
     public String metrics(String... names) throws IOException, InterruptedException {
         String meta = store.credential("meta");
-        int opsPort = Integer.parseInt(meta.substring(meta.lastIndexOf(':') + 1)) + 1;
+        return metricsAt(Integer.parseInt(meta.substring(meta.lastIndexOf(':') + 1)) + 1, names);
+    }
+
+    static String metricsAt(int opsPort, String... names) throws IOException, InterruptedException {
         String query = Stream.of(names).map(name -> "name%5B%5D=" + name).collect(Collectors.joining("&"));
         URI uri = URI.create("http://127.0.0.1:" + opsPort + "/metrics?" + query);
         return HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.DevClusterProcess;
 import io.objectio.it.linear.Histories;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -49,6 +52,7 @@ class ClusterSurvivesIT {
             readsEverything(two);
 
             String leader = cluster.leader();
+            showsTheDocumentedMetrics(cluster, leader);
             try (S3Client third = cluster.clientWithoutRetries(0); S3Client fourth = cluster.clientWithoutRetries(1)) {
                 Histories histories = new Histories(BUCKET, 3, SEED, List.of(third, fourth, third, fourth));
                 await("histories have begun", () -> histories.count() > 40);
@@ -81,6 +85,15 @@ class ClusterSurvivesIT {
         }
         assertThat(ProcessHandle.allProcesses().filter(process -> process.info().commandLine().orElse("").contains(directory.toString())))
                 .as("processes that were left behind").isEmpty();
+    }
+
+    /** But for those of https, standalone and repair managers, none of which is here. */
+    private void showsTheDocumentedMetrics(DevClusterProcess cluster, String leader) throws IOException, InterruptedException {
+        List<String> documented = Pattern.compile("`(objectio_(?!gateway_certificate_|metadata_copies|repair_)\\w+)")
+                .matcher(Files.readString(Path.of("..", "docs", "metrics.md"))).results().map(found -> "# TYPE " + found.group(1) + " ")
+                .toList();
+        assertThat(cluster.metrics("gateway1") + cluster.metrics("osd1") + cluster.metrics(leader)).contains(documented)
+                .contains("objectio_blobs{missing=\"unrepairable\"} 0", "objectio_osd_up{osd=\"osd3\"} 1");
     }
 
     private void put(S3Client client, String key) {

@@ -79,6 +79,7 @@ class HostsFallSilentIT {
             assertThat(cluster.data().resolve("gateway1/log")).content().contains("blob mended before its commit");
             assertThat(OperatorCli.run(cluster.data(), "cluster", "status").out()).contains("Too many shards of 1 object share a host");
             assertThat(OperatorCli.run(cluster.data(), "cluster", "topology").out()).contains("1 object of 1 group cannot be read");
+            assertThat(cluster.metrics("meta1")).contains("objectio_objects_exposed 1.0");
             if (killed) {
                 cluster.start("osd2");
             } else {
@@ -87,6 +88,7 @@ class HostsFallSilentIT {
             assertThat(OperatorCli.run(cluster.data(), "repair", "resume").exitCode()).isZero();
             await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() -> assertThat(OperatorCli.run(cluster.data(), "cluster", "status").out()).contains("GREEN"));
+            assertThat(cluster.metrics("meta1")).contains("objectio_objects_exposed 0.0");
             cluster.kill("osd1");
             assertThat(client.getObjectAsBytes(request -> request.bucket(BUCKET).key("large")).asByteArrayUnsafe()).isEqualTo(bytes);
         }

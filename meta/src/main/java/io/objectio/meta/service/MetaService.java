@@ -157,6 +157,13 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         }
     }
 
+    /** {@link io.objectio.meta.state.ShardSpread#exposedObjects} of the state as it is applied here. */
+    public long exposedObjects() {
+        try (MetaReader reader = metaLog.read()) {
+            return reader.spread(cache.map(reader)).exposedObjects();
+        }
+    }
+
     /** As it is applied here; empty before the cluster is made. */
     public Optional<ClusterMap> map() {
         try (MetaReader reader = metaLog.read()) {
