@@ -1,5 +1,6 @@
 package io.objectio.it.heal;
 
+import static io.objectio.it.heal.PromisedFigures.say;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -45,6 +46,7 @@ class HealDrillIT {
     private final int large = Integer.getInteger("objectio.drill.large", 500);
 
     private final AtomicInteger refused = new AtomicInteger();
+    private final PromisedFigures promised = new PromisedFigures();
 
     @TempDir
     Path folder;
@@ -65,8 +67,6 @@ class HealDrillIT {
     }
 
     private static void pause(long millis) { LockSupport.parkNanos(millis * 1_000_000); }
-
-    private static void say(String what, String text) { System.out.printf(Locale.ROOT, "%-35s %s%n", what + ":", text); }
 
     @Test
     @DisplayName("S24, S25, S30: beginning, rates, ETA, and what clients see while a disk is rebuilt, as figures")
@@ -114,10 +114,11 @@ class HealDrillIT {
             say("verify --full", "exit %d after %.0f s".formatted(verify.exitCode(), seconds(began)));
             assertThat(verify.exitCode()).as(verify.out() + verify.err()).isZero();
             DoubleSummaryStatistics scrub = ScrubRates.ofAPass(store, bytesOfADisk / 2, Duration.ofSeconds(GIVE_UP_SECONDS));
-            say("scrub", "%.2f to %.2f of its limit on %d disks (promised: 0.9 to 1.1)".formatted(scrub.getMin(), scrub.getMax(),
-                    scrub.getCount()));
+            promised.judge("scrub", "%.2f to %.2f of its limit on %d disks".formatted(scrub.getMin(), scrub.getMax(), scrub.getCount()),
+                    "0.9 to 1.1", scrub.getMin() >= 0.9 && scrub.getMax() <= 1.1);
             assertThat(store.stop()).as(store.text()).isZero();
         }
+        promised.assertAllKept();
     }
 
     /** With the same question for metrics as later: what compiles it on either side, and what it costs, is no part of healing. */
@@ -130,14 +131,15 @@ class HealDrillIT {
         }
     }
 
-    private static void compare(double rate, DiskSpeed.Rates machine) {
-        say("rebuilt", "%.1f MiB/s over all, %.2f of the %.0f that the machine reads and writes in sequence (promised: 0.5)"
-                .formatted(rate / (1 << 20), rate / machine.sustained(), machine.sustained() / (1 << 20)));
+    private void compare(double rate, DiskSpeed.Rates machine) {
+        double ratio = rate / machine.sustained();
+        promised.judge("rebuilt", "%.1f MiB/s over all, %.2f of the %.0f that the machine reads and writes in sequence"
+                .formatted(rate / (1 << 20), ratio, machine.sustained() / (1 << 20)), "0.5", ratio >= 0.5);
         say("beside the machine's first 128 MiB", "%.2f of %.0f".formatted(rate / machine.burst(), machine.burst() / (1 << 20)));
     }
 
     /** Says its figures; bytes made in a second, from the first shard to the last. */
-    private static double heal(StandaloneProcess store, String disk, LatencyProbe probe, double quiet) throws Exception {
+    private double heal(StandaloneProcess store, String disk, LatencyProbe probe, double quiet) throws Exception {
         try (RepairSamples samples = new RepairSamples(new StoreNumbers(store))) {
             double storeCpu = cpuSeconds(store.pid());
             double clientCpu = cpuSeconds(ProcessHandle.current().pid());
@@ -157,19 +159,21 @@ class HealDrillIT {
             RepairSamples.Sample small = samples.at(0.95).since(first);
             RepairSamples.Sample last = samples.end();
             RepairSamples.Sample all = last.since(first);
-            say("first shard made after", "%.1f s (promised: 5)".formatted(first.seconds()));
-            say("small shards a second", "%,.0f (promised: 2,000), until 95 %% of all shards were made"
-                    .formatted(small.shards() / small.seconds()));
+            promised.judge("first shard made after", "%.1f s".formatted(first.seconds()), "5", first.seconds() <= 5);
+            double perSecond = small.shards() / small.seconds();
+            promised.judge("small shards a second", "%,.0f until 95 %% of all shards were made".formatted(perSecond), "2,000",
+                    perSecond > 2000);
             say("read for each byte made", "%.2f".formatted((double) last.read() / last.written()));
             say("whole after",
                     "%.1f s, %,d objects, %,d shards, %,d MiB".formatted(took, now.completed(), last.shards(), last.written() >> 20));
-            say("GET p99", "quiet %.1f ms, meanwhile %.1f ms, %.1f times (promised: 2)".formatted(quiet, during, during / quiet));
+            promised.judge("GET p99", "quiet %.1f ms, meanwhile %.1f ms, %.2f times".formatted(quiet, during, during / quiet), "2",
+                    during <= 2 * quiet);
             return all.written() / all.seconds();
         }
     }
 
     /** At full speed all is over before an ETA can be judged. */
-    private static void healSlowly(StandaloneProcess store, long bytesOfADisk) throws Exception {
+    private void healSlowly(StandaloneProcess store, long bytesOfADisk) throws Exception {
         String limit = bytesOfADisk / SLOW_SECONDS / 1024 + "KiB/s";
         System.out.println("-- " + SLOW_DISK + " is lost, with a limit of " + limit);
         assertThat(OperatorCli.run(store, "repair", "throttle", limit).exitCode()).isZero();
@@ -181,7 +185,7 @@ class HealDrillIT {
     }
 
     /** Says how good the ETA was, if it took more than a minute. */
-    private static RepairFigures watchToTheEnd(StandaloneProcess store, long failed) {
+    private RepairFigures watchToTheEnd(StandaloneProcess store, long failed) {
         double eta = -1;
         double etaAt = -1;
         RepairFigures now = RepairFigures.of(store);
@@ -199,7 +203,9 @@ class HealDrillIT {
         }
         if (eta >= 0) {
             double left = seconds(failed) - etaAt;
-            say("ETA after a minute", "%.0f s, it took %.0f s: %+.0f %% (promised: 30)".formatted(eta, left, 100 * (eta - left) / left));
+            double percent = 100 * (eta - left) / left;
+            promised.judge("ETA after a minute", "%.0f s, it took %.0f s: %+.0f %%".formatted(eta, left, percent), "30",
+                    Math.abs(percent) <= 30);
         }
         return now;
     }
