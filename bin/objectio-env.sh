@@ -83,6 +83,8 @@ STORE_FLAGS="$STORE_FLAGS -XX:MaxTenuringThreshold=2"
 STORE_FLAGS="$STORE_FLAGS -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=65"
 # Loaded classes do not start a marking: those of the first rebuild did, and everything stood still for 12 to 23 ms.
 STORE_FLAGS="$STORE_FLAGS -XX:MetaspaceSize=128m"
+# Nor does compiled code before it fills half of its 240 MiB. The JDK's 15 % were reached in the third rebuild after a start, with pauses of 9 and 37 ms.
+STORE_FLAGS="$STORE_FLAGS -XX:SweeperThreshold=50"
 # Objects of a rebuild are many and small: with shorter headers it fills the heap less often.
 STORE_FLAGS="$STORE_FLAGS -XX:+UseCompactObjectHeaders"
 # The optimizing compiler gets a method after ten times as many calls as usual: it took one of two cores through the whole first rebuild after a start, for
