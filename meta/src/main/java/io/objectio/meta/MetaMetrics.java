@@ -1,12 +1,19 @@
 package io.objectio.meta;
 
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.meta.service.MetaService;
+import io.objectio.meta.service.ShownDisks;
+import io.objectio.meta.state.MetaReader;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** What a metadata node shows of its state. */
 final class MetaMetrics {
@@ -26,8 +33,29 @@ final class MetaMetrics {
                     }
                     sample.is((double) now.lost(), "unrepairable");
                 }), "missing");
-        metrics.gauge("objectio_objects_exposed",
+        metrics.gauge("objectio_disks", "Disks of an OSD in each state, as disk-status shows them",
+                sample -> service.get().flatMap(MetaService::map).ifPresent(map -> disks(map, sample)), "osd", "state");
+        ofRows(metrics, service, "objectio_objects_exposed",
                 "Objects that lack no shard and would not survive the loss of one failure domain, though the disks allow better",
-                sample -> service.get().ifPresent(now -> sample.is((double) now.exposedObjects())));
+                (reader, map) -> reader.spread(map).exposedObjects());
+        ofRows(metrics, service, "objectio_repair_paused", "Whether an operator has paused repair (1) or not (0)",
+                (reader, _) -> reader.repairSettings().paused() ? 1 : 0);
+        ofRows(metrics, service, "objectio_removal_stopped", "Whether deleted objects keep their space until gc resume (1) or not (0)",
+                (reader, _) -> reader.removalStopped().isPresent() ? 1 : 0);
+    }
+
+    private static void ofRows(MetricsRegistry metrics, Supplier<Optional<MetaService>> service, String name, String help,
+            BiFunction<MetaReader, ClusterMap, Number> value) {
+        metrics.gauge(name, help, sample -> service.get().ifPresent(now -> sample.is(now.read(value).doubleValue())));
+    }
+
+    /** With zeros, so that the first failure is a change of something that was there. */
+    private static void disks(ClusterMap map, MetricsRegistry.Sample sample) {
+        ShownDisks.of(map).stream().collect(Collectors.groupingBy(DiskRow::osd)).forEach((osd, disks) -> {
+            for (DiskState state : DiskState.values()) {
+                sample.is((double) disks.stream().filter(disk -> ShownDisks.state(map, disk) == state).count(), osd.name(),
+                        state.name().toLowerCase(Locale.ROOT));
+            }
+        });
     }
 }

@@ -135,6 +135,8 @@ public final class MetaNode implements AutoCloseable {
     public static void register(MetricsRegistry metrics, Supplier<Optional<MetaNode>> node) {
         MetaMetrics.register(metrics, () -> node.get().flatMap(found -> found.running).map(Running::service)
                 .filter(service -> service.whenInitialised().isDone()));
+        metrics.gauge("objectio_metadata_leading", "Whether this metadata node leads, with a majority behind it (1), or not (0)",
+                sample -> sample.is(node.get().filter(MetaNode::leading).isPresent() ? 1 : 0));
         metrics.gauge("objectio_metadata_damaged", "Whether the scrub has found a damaged file of this metadata node (1) or not (0)",
                 sample -> node.get().flatMap(found -> found.running)
                         .ifPresent(now -> sample.is(now.member().damage().isPresent() ? 1 : 0)));

@@ -93,7 +93,8 @@ class ClusterSurvivesIT {
                 .matcher(Files.readString(Path.of("..", "docs", "metrics.md"))).results().map(found -> "# TYPE " + found.group(1) + " ")
                 .toList();
         assertThat(cluster.metrics("gateway1") + cluster.metrics("osd1") + cluster.metrics(leader)).contains(documented)
-                .contains("objectio_blobs{missing=\"unrepairable\"} 0", "objectio_osd_up{osd=\"osd3\"} 1");
+                .contains("objectio_blobs{missing=\"unrepairable\"} 0", "objectio_osd_up{osd=\"osd3\"} 1", "objectio_metadata_leading 1");
+        assertThat(cluster.metrics(leader.equals("meta1") ? "meta2" : "meta1")).contains("objectio_metadata_leading 0");
     }
 
     private void put(S3Client client, String key) {

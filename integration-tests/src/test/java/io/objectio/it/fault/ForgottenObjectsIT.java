@@ -7,6 +7,7 @@ import io.objectio.it.cluster.Clients;
 import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.cluster.StandaloneProcess;
+import io.objectio.it.cluster.StoreNumbers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,6 +111,7 @@ class ForgottenObjectsIT {
             etags.forEach((key, etag) -> assertThat(client.headObject(request -> request.bucket(BUCKET).key(key)).eTag()).as(key)
                     .isEqualTo(etag));
             assertThat(OperatorCli.run(store, "meta", "reconcile").out()).as("once").contains("Taken in:    0 objects");
+            assertThat(new StoreNumbers(store).metric("objectio_removal_stopped")).isOne();
             assertThat(OperatorCli.run(store, "gc", "resume", "--yes").exitCode()).isZero();
             OperatorCli.Result over = OperatorCli.run(store, "meta", "reconcile");
             assertThat(over.out()).contains("There is nothing to reconcile");

@@ -79,7 +79,7 @@ class HostsFallSilentIT {
             assertThat(cluster.data().resolve("gateway1/log")).content().contains("blob mended before its commit");
             assertThat(OperatorCli.run(cluster.data(), "cluster", "status").out()).contains("Too many shards of 1 object share a host");
             assertThat(OperatorCli.run(cluster.data(), "cluster", "topology").out()).contains("1 object of 1 group cannot be read");
-            assertThat(cluster.metrics("meta1")).contains("objectio_objects_exposed 1.0");
+            assertThat(cluster.metrics("meta1")).contains("objectio_objects_exposed 1.0", "objectio_repair_paused 1.0");
             if (killed) {
                 cluster.start("osd2");
             } else {

@@ -56,7 +56,9 @@ class HealsByItselfIT {
             assertThat(StoreNumbers.value(metrics, "objectio_repair_read_bytes_total")).as("bytes read: k shards for each that was lost")
                     .isEqualTo(4 * StoreNumbers.value(metrics, "objectio_repair_written_bytes_total"));
             assertThat(metrics).contains("objectio_blobs{missing=\"0\"} " + OBJECTS, "objectio_blobs{missing=\"1\"} 0",
-                    "objectio_blobs{missing=\"unrepairable\"} 0");
+                    "objectio_blobs{missing=\"unrepairable\"} 0", "objectio_repair_paused 0", "objectio_removal_stopped 0");
+            assertThat(metrics).as("the lost disk still shows").contains("objectio_disks{osd=\"osd2\",state=\"away\"} 1",
+                    "objectio_disks{osd=\"osd2\",state=\"healthy\"} 1", "objectio_disks{osd=\"osd1\",state=\"away\"} 0");
             readAfterTwoMore(data, store, client, objects, 5, 8);
         }
     }

@@ -4,7 +4,6 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdRow;
-import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.Writability;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
@@ -163,15 +162,13 @@ final class AdminService implements AutoCloseable {
                 disks(reader, map).stream().filter(disk -> only.isEmpty() || only.get().equals(disk.osd())).toList());
     }
 
-    /** All but those whose place another disk has taken. */
     private List<AdminResponse.Disk> disks(MetaReader reader, ClusterMap map) {
-        return map.disks().stream().filter(row -> Superseded.by(map, row).isEmpty()).map(row -> disk(reader, row))
+        return ShownDisks.of(map).stream().map(row -> disk(reader, row))
                 .sorted(Comparator.comparing(AdminResponse.Disk::osd).thenComparing(AdminResponse.Disk::path)).toList();
     }
 
-    /** A disk of an OSD that is DOWN is AWAY, whatever it was when last heard of. */
     private AdminResponse.Disk disk(MetaReader reader, DiskRow row) {
-        if (row.state() != DiskState.FAILED && cache.map(reader).osd(row.osd()).filter(osd -> osd.state() == OsdState.DOWN).isPresent()) {
+        if (ShownDisks.awayWithItsOsd(cache.map(reader), row)) {
             return new AdminResponse.Disk(row.id(), row.osd(), row.path(), DiskState.AWAY, Optional.empty(),
                     Optional.of(row.capacityBytes()),
                     Optional.empty(), 0, "OSD is DOWN", DiskPace.UNKNOWN);

@@ -37,6 +37,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -151,16 +152,12 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     }
 
     /** What is whole and what is not, of the state as it is applied here. */
-    public Counts counts() {
-        try (MetaReader reader = metaLog.read()) {
-            return desk.health(reader, cache.map(reader));
-        }
-    }
+    public Counts counts() { return read(desk::health); }
 
-    /** {@link io.objectio.meta.state.ShardSpread#exposedObjects} of the state as it is applied here. */
-    public long exposedObjects() {
+    /** Asks the state as it is applied here, whoever leads; not before {@link #whenInitialised}. The reader is closed afterwards. */
+    public <T> T read(BiFunction<MetaReader, ClusterMap, T> question) {
         try (MetaReader reader = metaLog.read()) {
-            return reader.spread(cache.map(reader)).exposedObjects();
+            return question.apply(reader, cache.map(reader));
         }
     }
 
