@@ -3,6 +3,7 @@ package io.objectio.cli.command;
 import io.objectio.cli.output.ClusterInitView;
 import io.objectio.cli.output.ErrorCode;
 import io.objectio.common.config.ConfigException;
+import io.objectio.common.files.FileErrors;
 import io.objectio.common.setup.ClusterSetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class ClusterInitCommand implements Callable<Integer> {
         } catch (ConfigException e) {
             throw new CliFailure(ErrorCode.BAD_CREDENTIALS, String.join("; ", e.problems()), e);
         } catch (IOException e) {
-            throw new CliFailure(ErrorCode.INTERNAL, "the folder " + at + " cannot be made: " + e.getMessage(), e);
+            throw new CliFailure(ErrorCode.INTERNAL, "the folder " + at + " cannot be made: " + FileErrors.reason(e), e);
         }
     }
 

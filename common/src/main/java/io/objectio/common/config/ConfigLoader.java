@@ -1,5 +1,6 @@
 package io.objectio.common.config;
 
+import io.objectio.common.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ public final class ConfigLoader<T extends Record> {
         try {
             toml = Files.readString(file);
         } catch (IOException e) {
-            problems.add(file + ": cannot be read: " + e.getMessage());
+            problems.add(file + ": cannot be read: " + FileErrors.reason(e));
             return config;
         }
         JsonNode tree;

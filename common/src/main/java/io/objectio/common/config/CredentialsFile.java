@@ -1,5 +1,6 @@
 package io.objectio.common.config;
 
+import io.objectio.common.files.FileErrors;
 import io.objectio.common.files.SmallFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ public final class CredentialsFile {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new ConfigException(List.of(file + ": cannot be read: " + e.getMessage()));
+            throw new ConfigException(List.of(file + ": cannot be read: " + FileErrors.reason(e)));
         } catch (JacksonException e) {
             throw new ConfigException(List.of(file + ": not JSON: " + e.getOriginalMessage()));
         }

@@ -144,7 +144,7 @@ class ConfigLoaderTest {
     void saysThatAFileIsNotThere() {
         assertThatThrownBy(() -> loader().load(Optional.of(dir.resolve("none.toml")), Map.of(), Map.of()))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("cannot be read");
+                .hasMessageContaining("cannot be read: NoSuchFile");
     }
 
     private ConfigLoader<Sample> loader() { return new ConfigLoader<>(DEFAULTS, "OBJECTIO_OSD_"); }

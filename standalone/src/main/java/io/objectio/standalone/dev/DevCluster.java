@@ -1,6 +1,7 @@
 package io.objectio.standalone.dev;
 
 import io.objectio.common.config.ConfigException;
+import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.lifecycle.DaemonProcess;
@@ -84,8 +85,7 @@ public final class DevCluster implements DaemonProcess.Service {
                 }
             }
         } catch (IOException e) {
-            throw new StartRefused(ExitCode.FAILED, "the cluster in " + data + " cannot start: " + e.getClass().getSimpleName() + " "
-                    + e.getMessage(), e);
+            throw new StartRefused(ExitCode.FAILED, "the cluster in " + data + " cannot start: " + FileErrors.reason(e), e);
         } catch (ConfigException e) {
             throw new StartRefused(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
