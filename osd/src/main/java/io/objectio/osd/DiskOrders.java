@@ -13,6 +13,7 @@ import io.objectio.osd.disk.SwitchedDiskIo;
 import io.objectio.osd.report.DiskReports;
 import io.objectio.osd.service.DiskControl;
 import io.objectio.osd.store.DiskStore;
+import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdRequest.ControlDisk;
 import io.objectio.protocol.osd.OsdRequest.DiskFault;
@@ -41,7 +42,6 @@ import org.slf4j.LoggerFactory;
 final class DiskOrders implements DiskControl, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DiskOrders.class);
     static final String BY_OPERATOR = "failed by operator";
-    static final String BY_TEST = "failed by test";
     /** A directory that is made there is one in memory. */
     private static final Path DEVICES = Path.of("/dev");
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
@@ -141,7 +141,7 @@ final class DiskOrders implements DiskControl, AutoCloseable {
         if (!held(slot)) {
             return false;
         }
-        disks.close(slot, kind == DiskFault.DEAD ? DiskState.FAILED : DiskState.AWAY, DiskReports.BY_ORDER + BY_TEST);
+        disks.close(slot, kind == DiskFault.DEAD ? DiskState.FAILED : DiskState.AWAY, DiskReports.BY_ORDER + DiskReport.BY_TEST);
         return true;
     }
 

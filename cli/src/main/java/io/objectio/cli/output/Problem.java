@@ -153,6 +153,9 @@ record Problem(boolean urgent, String what, String next) {
             return Optional.of(new Problem(false, which + ": its OSD is reading it, all of its log if the index was lost.",
                     "wait; the OSD's log says how far it is. If that stays silent, look at dmesg"));
         }
+        if (disk.errorText().equals(DiskReport.BY_TEST)) {
+            return Optional.of(new Problem(false, which + ".", "wait; it comes back by itself when the time of test fail-disk is over"));
+        }
         if (disk.errorText().equals(DiskReport.READ_ONLY)) {
             return Optional.of(new Problem(false, which + ": its OSD may not write there.",
                     "look at its mount options, its owner and dmesg; if it stays so: docs/operations.md, Rescue a dying disk"));

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("cluster status, to the character")
 class ClusterStatusTest {
@@ -123,14 +125,15 @@ class ClusterStatusTest {
         assertThat(console.out).contains("RED", "meta1 leads and cannot write its log");
     }
 
-    @Test
-    void clusterStatusDoesNotAskToReplaceADiskThatIsBeingCompared() {
+    @ParameterizedTest
+    @ValueSource(strings = {"comparing", "failed by test"})
+    void clusterStatusDoesNotAskToReplaceADiskThatComesBack(String why) {
         status(cluster(allUp(), eightDisks(DiskState.FAILED).stream()
                 .map(disk -> new Disk(disk.id(), disk.osd(), disk.path(), disk.state(), disk.usedBytes(),
-                        disk.capacityBytes(), disk.objects(), 0, disk.errorText().replace("I/O error", "comparing"), disk.pace()))
+                        disk.capacityBytes(), disk.objects(), 0, disk.errorText().replace("I/O error", why), disk.pace()))
                 .toList(), true, List.of(1500L, 0L, 0L), 0));
 
-        assertThat(console.out).contains("/d8 of osd4 is FAILED (comparing)", "that ends by itself").doesNotContain("replace it");
+        assertThat(console.out).contains("/d8 of osd4 is FAILED (" + why + ")", "Next: wait; ").doesNotContain("replace it");
     }
 
     @Test
