@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -51,8 +52,10 @@ class ClusterSurvivesIT {
             }
             readsEverything(two);
 
+            // On a busy machine the leader may change while it is asked.
+            Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> showsTheDocumentedMetrics(cluster, cluster.leader()));
+
             String leader = cluster.leader();
-            showsTheDocumentedMetrics(cluster, leader);
             try (S3Client third = cluster.clientWithoutRetries(0); S3Client fourth = cluster.clientWithoutRetries(1)) {
                 Histories histories = new Histories(BUCKET, 3, SEED, List.of(third, fourth, third, fourth));
                 await("histories have begun", () -> histories.count() > 40);
