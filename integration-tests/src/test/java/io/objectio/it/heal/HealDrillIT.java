@@ -188,6 +188,7 @@ class HealDrillIT {
     private RepairFigures watchToTheEnd(StandaloneProcess store, long failed) {
         double eta = -1;
         double etaAt = -1;
+        boolean due = false;
         RepairFigures now = RepairFigures.of(store);
         while (!now.whole()) {
             assertThat(seconds(failed)).as("seconds of healing").isLessThan(GIVE_UP_SECONDS);
@@ -196,7 +197,8 @@ class HealDrillIT {
             if (Boolean.getBoolean("objectio.drill.verbose")) {
                 System.out.printf(Locale.ROOT, "%6.1f s %s%n", seconds(failed), now);
             }
-            if (eta < 0 && seconds(failed) >= 60 && now.etaSeconds().isPresent()) {
+            due |= !now.whole() && seconds(failed) >= 60;
+            if (eta < 0 && due && now.etaSeconds().isPresent()) {
                 eta = now.etaSeconds().getAsLong();
                 etaAt = seconds(failed);
             }
@@ -206,6 +208,8 @@ class HealDrillIT {
             double percent = 100 * (eta - left) / left;
             promised.judge("ETA after a minute", "%.0f s, it took %.0f s: %+.0f %%".formatted(eta, left, percent), "30",
                     Math.abs(percent) <= 30);
+        } else if (due) {
+            promised.judge("ETA after a minute", "none was given", "30", false);
         }
         return now;
     }
