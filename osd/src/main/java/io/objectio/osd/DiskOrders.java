@@ -184,14 +184,15 @@ final class DiskOrders implements DiskControl, AutoCloseable {
 
     /** A device stands for the directory that it is mounted at. */
     private DiskControlled onDevice(ControlDisk order, Path device) {
-        if (!Files.exists(device)) {
-            return refused("there is no " + device + " on the machine of " + osd);
-        }
         Optional<Path> mounted;
         try {
             mounted = MountTable.read().of(device);
         } catch (IOException e) {
             return refused("where " + device + " is mounted cannot be found out: " + e + "; name the directory");
+        }
+        // Under the systemd units an OSD sees what is mounted, but no devices.
+        if (mounted.isEmpty() && !Files.exists(device)) {
+            return refused(osd + " sees no " + device + ", and nothing is mounted from it: mount it, and name the directory");
         }
         if (mounted.isEmpty()) {
             return refused(device + " is not mounted: make a file system on it (mkfs.xfs " + device
@@ -286,6 +287,10 @@ final class DiskOrders implements DiskControl, AutoCloseable {
     private DiskControlled add(ControlDisk order, Path path) {
         Optional<DiskSlot> known = disks.slot(path);
         Optional<DiskStore> open = known.filter(disks::stillThere).flatMap(DiskSlot::store);
+        if (open.filter(store -> store.stats().state() == DiskState.FAILED && !store.stats().comparing()).isPresent()) {
+            return refused(path + " is FAILED, and adding does not undo that: replace it, or wipe it with osd disk-init --force " + osd
+                    + " " + path);
+        }
         if (open.isPresent()) {
             return new DiskControlled(open.get().identity().disk(), true, "is in service already" + howLong(path));
         }

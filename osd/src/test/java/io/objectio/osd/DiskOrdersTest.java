@@ -126,6 +126,7 @@ class DiskOrdersTest extends OsdNodeFixture {
         try (OsdNode node = start("a", "b")) {
             order(node, first, disk("a").toString(), DiskAction.FAIL, false, false);
             assertThat(state(node, 0)).isEqualTo(DiskState.FAILED);
+            assertThat(add(node, "a")).as("the same disk").matches(answer -> !answer.done() && answer.message().contains("is FAILED"));
             Files.move(disk("a"), disk("pulled"));
             Files.createDirectory(disk("a"));
 
@@ -216,7 +217,7 @@ class DiskOrdersTest extends OsdNodeFixture {
         try (OsdNode node = start("a", "b")) {
             Path device = Path.of("/dev/objectio-none");
             assertThat(order(node, OsdRequest.NO_DISK, device.toString(), DiskAction.INIT, false, false))
-                    .matches(answer -> !answer.done() && answer.message().contains("there is no " + device));
+                    .matches(answer -> !answer.done() && answer.message().contains("sees no " + device));
             assertThat(device).doesNotExist();
             assertThat(order(node, OsdRequest.NO_DISK, "/dev/null", DiskAction.INIT, false, false))
                     .matches(answer -> !answer.done() && answer.message().contains("/dev/null is not mounted"));

@@ -49,6 +49,17 @@ class FailedDisksReturnTest extends OsdNodeFixture {
     }
 
     @Test
+    @DisplayName("A disk that is given up after it has failed is left alone like any that was given up")
+    void anOrderOutranksAnEarlierError() throws Exception {
+        try (OsdNode node = start(disk("a"), disk("b"))) {
+            files.switchOn(disk("a"), DiskFault.EIO);
+            passUntil(() -> state(node, 0) == DiskState.FAILED);
+            node.failDisk(disk("a"), "given up");
+            assertThat(node.disks().getFirst().cause()).isEqualTo("by order: given up");
+        }
+    }
+
+    @Test
     @DisplayName("A new disk at the path of one that never came back is not taken for failed")
     void aNewDiskInheritsNoComparison() throws Exception {
         try (OsdNode node = start(disk("a"), disk("b"))) {

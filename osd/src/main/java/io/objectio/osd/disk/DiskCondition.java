@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * SUPERBLOCK_ERROR  failed                                            a disk that cannot say who it is
  * INDEX_DAMAGED     failed                                            only its next opening can make the index anew
  * HUNG              failed                                            an I/O past its deadline
- * FAILED_BY_ORDER   failed                                            an operator or a test
+ * FAILED_BY_ORDER   failed, for this cause                            an operator or a test; such a disk is not probed
  * VANISHED          away                                              the path leads nowhere or elsewhere
  * RETURNED          not away, held as suspect                         the very files that are held open are at the path again, perhaps not all
  * SPACE_LOW         full                                              free space at the reserve, or ENOSPC
@@ -91,7 +91,8 @@ public final class DiskCondition {
     public DiskCondition after(DiskEvent event, String what, long nanos, int mostReadErrors) {
         return switch (event) {
             case READ_ERROR -> at(nanos).readError(what, nanos, mostReadErrors);
-            case WRITE_ERROR, SUPERBLOCK_ERROR, INDEX_DAMAGED, HUNG, FAILED_BY_ORDER -> with(Trouble.FAILED, what);
+            case WRITE_ERROR, SUPERBLOCK_ERROR, INDEX_DAMAGED, HUNG -> with(Trouble.FAILED, what);
+            case FAILED_BY_ORDER -> what.equals(causes.get(Trouble.FAILED)) ? this : without(Trouble.FAILED).with(Trouble.FAILED, what);
             case VANISHED -> with(Trouble.AWAY, what);
             case RETURNED -> causes.containsKey(Trouble.AWAY) ? without(Trouble.AWAY).with(Trouble.HELD_AS_SUSPECT, what) : this;
             case SPACE_LOW -> with(Trouble.FULL, what);

@@ -43,7 +43,7 @@ class DiskConditionTest {
             for (DiskEvent later : DiskEvent.values()) {
                 DiskCondition condition = after(fatal, later);
                 assertThat(condition.state()).as("%s then %s", fatal, later).isEqualTo(DiskState.FAILED);
-                assertThat(condition.cause()).isEqualTo(fatal.name());
+                assertThat(condition.cause()).isEqualTo((later == DiskEvent.FAILED_BY_ORDER ? later : fatal).name());
             }
         }
     }
