@@ -67,7 +67,7 @@ final class ScrubCommands {
         Stop(Session session) { super(session, ScrubOrder.STOP); }
     }
 
-    @Command(name = "status", description = "Shows how far the scrubs are and what they found; exit code 8 if a disk could not be asked.", footer = {
+    @Command(name = "status", description = "Shows how far the scrubs are and what they found; exit code 8 if a disk cannot be read.", footer = {
             "", "Examples:", "  objectio-cli scrub status", "  objectio-cli scrub status osd1 --watch"})
     static final class Status extends ReadCommand {
         @Mixin

@@ -1,5 +1,6 @@
 package io.objectio.cli.output;
 
+import io.objectio.common.cluster.DiskState;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.protocol.admin.AdminResponse.DiskScrub;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
@@ -29,6 +30,12 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
     private long waiting() { return known().stream().filter(ScrubView::waits).count(); }
 
     private static boolean waits(ScrubStatus status) { return status.running() && !status.note().isEmpty(); }
+
+    /** It did not answer, or nothing that it answers says anything of its shards. */
+    private static boolean unable(DiskScrub disk) {
+        return disk.state() == DiskState.AWAY || disk.state() == DiskState.FAILED
+                || disk.status().filter(status -> status.running() || status.note().isEmpty()).isEmpty();
+    }
 
     /** Of the disk that takes longest; nobody knows when one that waits goes on. */
     private Optional<Long> etaMillis() {
@@ -68,7 +75,7 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
         }
         for (DiskScrub disk : disks) {
             Optional<ScrubStatus> status = disk.status();
-            List<Cell> row = new ArrayList<>(List.of(Cell.of(disk.path()), state(status), Cell.of(status.map(ScrubView::done).orElse("-")),
+            List<Cell> row = new ArrayList<>(List.of(Cell.of(disk.path()), state(disk), Cell.of(status.map(ScrubView::done).orElse("-")),
                     Cell.of(Units.count(status.map(ScrubStatus::shardsChecked))), damaged(status),
                     Cell.of(status.flatMap(ScrubStatus::ended).map(this::ago).orElse(status.isPresent() ? "never" : "-")),
                     Cell.of(status.flatMap(ScrubStatus::next).map(this::in).orElse("-")), Cell.of(disk.osd().name())));
@@ -88,18 +95,25 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
 
     private static String note(DiskScrub disk) { return disk.status().map(ScrubStatus::note).orElse(disk.problem()); }
 
-    private static Cell state(Optional<ScrubStatus> status) {
-        String word = status.map(ScrubView::word).orElse("unknown");
+    private static Cell state(DiskScrub disk) {
+        String word = word(disk);
         return switch (word) {
             case "running" -> Cell.of(word, Tone.GOOD);
-            case "waiting", "unknown" -> Cell.of(word, Tone.WARN);
+            case "waiting", "unable", "unknown" -> Cell.of(word, Tone.WARN);
             default -> Cell.of(word);
         };
     }
 
     /** stopped: in the middle of a pass. */
-    private static String word(ScrubStatus status) {
-        return waits(status) ? "waiting" : status.running() ? "running" : status.open() ? "stopped" : "idle";
+    private static String word(DiskScrub disk) {
+        if (disk.status().isEmpty()) {
+            return "unknown";
+        }
+        ScrubStatus status = disk.status().get();
+        if (status.running()) {
+            return waits(status) ? "waiting" : "running";
+        }
+        return unable(disk) ? "unable" : status.open() ? "stopped" : "idle";
     }
 
     private static Cell damaged(Optional<ScrubStatus> status) {
@@ -133,7 +147,7 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
     private static Fields fields(DiskScrub disk) {
         Optional<ScrubStatus> status = disk.status();
         return new Fields().put("osd", disk.osd().name()).put("disk", disk.path()).put("disk_id", disk.id().toString())
-                .put("disk_status", disk.state().name()).put("scrub", status.map(ScrubView::word).orElse("unknown"))
+                .put("disk_status", disk.state().name()).put("scrub", word(disk))
                 .put("percent", status.flatMap(ScrubView::percent)).put("shards_checked", status.map(ScrubStatus::shardsChecked))
                 .put("bytes_checked", status.map(ScrubStatus::bytesChecked)).put("shards", status.map(ScrubStatus::shardsInAll))
                 .put("bytes", status.map(ScrubStatus::bytesInAll)).put("damaged", status.map(ScrubStatus::damaged))
@@ -148,6 +162,6 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
         if (sum(ScrubStatus::blobsWrong) > 0) {
             return ExitCode.DATA_AT_RISK;
         }
-        return disks.stream().allMatch(disk -> disk.status().isPresent()) ? ExitCode.OK : ExitCode.NOT_HEALTHY;
+        return disks.stream().anyMatch(ScrubView::unable) ? ExitCode.NOT_HEALTHY : ExitCode.OK;
     }
 }

@@ -76,6 +76,17 @@ class ScrubCommandsTest {
     }
 
     @Test
+    @DisplayName("S62: a disk that is gone is not idle, and cron hears of it")
+    void aDiskThatCannotBeReadIsExitEight() {
+        console.store.answer(new ControlScrubs(ScrubOrder.STATUS, Optional.empty(), Optional.empty()),
+                new ScrubsAre(
+                        List.of(disk(1, new ScrubStatus(false, false, Optional.of(now), Optional.of(now), 20, 100, 20, 100, 0, 0, 0, 1,
+                                50_000_000, Optional.empty(), "the disk is AWAY: its directory is gone")))));
+        assertThat(console.ask("scrub", "status")).isEqualTo(8);
+        assertThat(console.out).contains("/srv/disk1  unable", "the disk is AWAY");
+    }
+
+    @Test
     void aBlobThatIsNotWhatWasCommittedIsExitNine() {
         console.store.answer(new ControlScrubs(ScrubOrder.STATUS, Optional.empty(), Optional.empty()),
                 new ScrubsAre(

@@ -129,7 +129,7 @@ final class DiskScrub {
                 store.stats().usedBytes(), state.damaged(), state.blobs(), state.wrong().size(), state.passes(),
                 around.settings().bytesPerSecond(),
                 next(around.clock().now()),
-                !state.wanted() ? "" : usable() ? note : "the disk is " + store.stats().state() + ": " + store.stats().stateCause());
+                !usable() ? "the disk is " + store.stats().state() + ": " + store.stats().stateCause() : state.wanted() ? note : "");
     }
 
     /** Ends the thread; done when it has noted its cursor. */

@@ -174,6 +174,7 @@ class ScrubsTest extends ScrubFixture {
         order(scrubs, store, ScrubOrder.STATUS);
         store.state = DiskState.AWAY;
         store.stateCause = "pulled out";
+        assertThat(order(scrubs, store, ScrubOrder.STATUS).note()).as("while none runs").isEqualTo("the disk is AWAY: pulled out");
         time.gateAfter(0);
         assertThat(order(scrubs, store, ScrubOrder.START).note()).as("from the first answer on").isEqualTo("the disk is AWAY: pulled out");
         time.awaitGate();
