@@ -55,6 +55,8 @@ public final class RepairPlanner {
     private static final int SAME_SOURCES = 4096;
     /** Disks on which a MISSING shard is looked for in one attempt, beside its homes: a call names each of them for each blob. */
     private static final int MAX_SEARCHED = 128;
+    /** The same of FAILED disks, which are named for every blob of a move. */
+    private static final int MAX_FAILED = 4;
 
     /** All that the plan of a blob without exceptions depends on; settled: a bit for each slot whose cursor has passed it. */
     private record Likeness(int firstSource, long settled, boolean advance) {}
@@ -63,12 +65,16 @@ public final class RepairPlanner {
     private final ClusterMap map;
     private final PgRow group;
     private final long attempt;
+    /** Disks that can still be asked, and that the group does not name. */
+    private final List<DiskId> failed;
 
     /** attempt: another number each time that the same blobs are planned; it draws the disks that are searched, where there are too many. */
     public RepairPlanner(ClusterMap map, PgRow group, long attempt) {
         this.map = map;
         this.group = group;
         this.attempt = attempt;
+        this.failed = map.disks().stream().map(DiskRow::id).filter(disk -> map.readable(disk) && !good(disk) && !group.names(disk))
+                .sorted(Comparator.comparingLong(disk -> lot(disk, attempt))).limit(MAX_FAILED).toList();
     }
 
     /** doubted: shards that were read where they should be and are not good there. advance: are moving slots to be served too? */
@@ -132,7 +138,21 @@ public final class RepairPlanner {
         }
         List<Place> sources = sources(blob, doubted, targets);
         targets.forEach(target -> sources.remove(target.place()));
-        return new BlobPlan(blob, sources, away(blob, sources, targets), targets, stuck);
+        boolean away = away(blob, sources, targets);
+        sources.addAll(onFailedTargets(blob));
+        return new BlobPlan(blob, sources, away, targets, stuck);
+    }
+
+    /** A move whose new disk failed has turned to another, and no row says that the failed one has what was made until then. */
+    private List<Place> onFailedTargets(RepairBlob blob) {
+        List<Place> places = new ArrayList<>();
+        for (int index = 0; index < group.slots().size(); index++) {
+            int shard = index;
+            if (group.slots().get(index).moving() && place(blob, index).filter(this::good).isEmpty()) {
+                failed.forEach(disk -> places.add(place(shard, disk)));
+            }
+        }
+        return places;
     }
 
     /** Where the state has the shard; empty: MISSING. */

@@ -201,6 +201,15 @@ class RepairPlannerTest {
     }
 
     @Test
+    @DisplayName("R22: what a move had made on a disk that then failed is the last source, though no row names it")
+    void asksAFailedTargetThatTheMoveHasLeft() {
+        slots.set(0, Slot.moving(disk(1), disk(8)));
+        states.put(1, DiskState.AWAY);
+        states.put(7, DiskState.FAILED);
+        assertThat(planner().plan(blob(1), Set.of(), true).sources().getLast()).returns(0, Place::index).returns(disk(7), Place::disk);
+    }
+
+    @Test
     void largeBlobsAndRunsOfSmallOnesBeginAtDifferentSources() {
         assertThat(sources(planner().plan(blob(6), Set.of(), false))).startsWith(0);
         assertThat(sources(planner().plan(blob(8), Set.of(), false))).startsWith(0);
