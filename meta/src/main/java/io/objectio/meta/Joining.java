@@ -10,6 +10,8 @@ import io.objectio.meta.raft.RaftMemberConfig;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.osd.OsdRequest;
+import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import java.time.Duration;
@@ -91,6 +93,23 @@ public final class Joining implements AutoCloseable {
                             : "If a majority of the members can be started, start them, and nothing is lost. If not: stop that one, and take"
                                     + " the one with the latest log (objectio-cli meta recover --dry-run)."));
         }
+    }
+
+    /** The highest that those of these OSDs know of that answer. */
+    int generationSeenBy(List<String> osds) throws InterruptedException {
+        Map<String, CompletableFuture<Message>> calls = new LinkedHashMap<>();
+        osds.forEach(address -> calls.put(address, rpc.call(address, new OsdRequest.GetGeneration(), CALL)));
+        int highest = 0;
+        for (Map.Entry<String, CompletableFuture<Message>> call : calls.entrySet()) {
+            try {
+                if (call.getValue().get() instanceof OsdResponse.GenerationIs(var generation)) {
+                    highest = Math.max(highest, generation);
+                }
+            } catch (ExecutionException e) {
+                log.warn("an OSD does not say which metadata it has seen address={} cause=\"{}\"", call.getKey(), e.getMessage());
+            }
+        }
+        return highest;
     }
 
     /**

@@ -105,7 +105,7 @@ public final class MetaMain {
                         "--bootstrap makes a new cluster, --bootstrap-single saves one: leave one of them out");
             }
             joining.refuseToGoOnWithout();
-            return new Begin.AsSurvivor(switches.contains(FORCE));
+            return new Begin.AsSurvivor(switches.contains(FORCE), joining::generationSeenBy);
         }
         if (switches.contains(FORCE)) {
             throw new StartRefused(ExitCode.USAGE, "--force goes with --bootstrap-single only");

@@ -1,6 +1,5 @@
 package io.objectio.meta;
 
-import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.ClusterId;
@@ -14,6 +13,7 @@ import io.objectio.meta.raft.RaftMember;
 import io.objectio.meta.service.FirstStart;
 import io.objectio.meta.service.MetaReplica;
 import io.objectio.meta.service.MetaService;
+import io.objectio.meta.service.ShownDisks;
 import io.objectio.meta.store.RocksMemory;
 import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.MutationAnswer;
@@ -152,9 +152,14 @@ public final class MetaNode implements AutoCloseable {
         return running().member().folderCopy();
     }
 
-    /** As it is applied here; none while the node does not run. */
+    /** As it is applied here, without those that were replaced; none while the node does not run. */
     public List<DiskRow> disks() {
-        return running.flatMap(now -> now.service().map()).map(ClusterMap::disks).orElse(List.of());
+        return running.flatMap(now -> now.service().map()).map(ShownDisks::of).orElse(List.of());
+    }
+
+    /** How many members the group has, as far as it knows; 0 while the node does not run. */
+    public int groupSize() {
+        return running.map(now -> now.member().peers().size()).orElse(0);
     }
 
     /** The members that answer and write; none unless this one leads. */

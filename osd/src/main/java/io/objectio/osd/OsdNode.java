@@ -131,13 +131,16 @@ public final class OsdNode implements AutoCloseable {
                 new WholeBlobs(this::rows, fence::map, healing.codecs(), healing.memory(), rpc, scheduler), healing.metrics(),
                 healing.clock(), ticker, scheduler);
         OsdHandler served = new OsdHandler(disks, fence,
-                new OsdHandler.Services(new Rebuilds(healing.codecs(), healing.memory(), fence, rpc, scheduler), orders, scrubs), ticker,
-                scheduler);
+                new OsdHandler.Services(new Rebuilds(healing.codecs(), healing.memory(), fence, rpc, scheduler), orders, scrubs,
+                        this::generation),
+                ticker, scheduler);
         this.handler = drills ? silence.incoming(served) : served;
         this.reporter = new MetaReporter(
                 new MetaReporter.Self(settings.osd(), settings.address(), settings.domain(), settings.metaAddresses()), rpc, disks, fence,
                 settings.timings(), healing.slow(), disks::compared, ticker, scheduler);
     }
+
+    private int generation() { return reporter.generation(); }
 
     private CompletableFuture<MetaResponse.RepairBlobs> rows(PgId pg, BlobId blob) { return reporter.rows(pg, blob); }
 

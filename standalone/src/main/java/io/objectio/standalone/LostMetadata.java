@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * there is, and puts the latest copy in its place when it is told to go on without what may be missing.
  */
 final class LostMetadata {
-    private static final String HOW = "'objectio standalone --bootstrap-single --force' with the same options";
+    static final String HOW = "'objectio standalone --bootstrap-single --force' with the same options";
     private static final Logger log = LoggerFactory.getLogger(LostMetadata.class);
 
     private final StandaloneConfig config;

@@ -239,8 +239,10 @@ final class MembersCare implements AutoCloseable {
         return taken;
     }
 
-    private static List<Path> free(List<Path> disks, Set<Path> taken) {
-        return disks.stream().filter(MetadataDisks::isThere).map(MetadataCopies::folder).filter(folder -> !taken.contains(folder)).toList();
+    /** Never where a disk that was mounted late has metadata of a later group: that may be all there is of it. */
+    private List<Path> free(List<Path> disks, Set<Path> taken) {
+        return disks.stream().filter(MetadataDisks::isThere).map(MetadataCopies::folder).filter(folder -> !taken.contains(folder))
+                .filter(folder -> MetadataCopies.find(folder).filter(found -> found.generation() > generation).isEmpty()).toList();
     }
 
     @Override

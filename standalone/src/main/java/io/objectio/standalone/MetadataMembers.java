@@ -76,9 +76,10 @@ final class MetadataMembers implements AutoCloseable {
 
     MetaNode any() { return anyRunning().orElseThrow(() -> new IllegalStateException("no metadata member runs")); }
 
-    /** Do enough run to know all names? */
+    /** Do enough run to know all names? After a recovery the group is one of them, until the others are made anew. */
     boolean hasMajority() {
-        return members.stream().filter(MetadataMember::isWell).count() * 2 > members.size();
+        List<MetaNode> well = members.stream().filter(MetadataMember::isWell).flatMap(member -> member.running().stream()).toList();
+        return well.size() * 2 > well.stream().mapToInt(MetaNode::groupSize).max().orElse(0);
     }
 
     List<Integer> ports() { return members.stream().map(MetadataMember::raftPort).toList(); }
@@ -96,11 +97,11 @@ final class MetadataMembers implements AutoCloseable {
         if (alone()) {
             MetadataMember only = members.getFirst();
             Begin asGroup = new Begin.AsGroup(List.of(peer(only)), Optional.empty());
-            List<Path> copies = MetadataCopies.of(roster.cluster(), roster.disks().stream().map(Roster.Disk::path).toList()).stream()
-                    .map(FolderCopy.Found::folder).toList();
-            only.start(config(only, only.folder(), config.survivor().<Begin>map(begin -> begin).orElse(asGroup)).withCopies(copies));
+            List<Path> copies = roster.metadata().stream().map(FolderCopy.Found::folder).toList();
+            Optional<Begin.AsSurvivor> survivor = LeftBehind.check(MembersStart.generation(only), roster, config).or(config::survivor);
+            only.start(config(only, only.folder(), survivor.<Begin>map(begin -> begin).orElse(asGroup)).withCopies(copies));
         } else {
-            new MembersStart(this, config, roster.store(), threads).run();
+            new MembersStart(this, config, roster, threads).run();
             // Only now: a start that is refused leaves the places of members as they were.
             for (MetadataMember member : members) {
                 directory.moved(member.node(), member.folder());

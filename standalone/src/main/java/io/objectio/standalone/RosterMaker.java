@@ -62,7 +62,7 @@ final class RosterMaker {
         for (StoreFile.Entry disk : store.disks()) {
             formatUnlessDone(store, disk);
         }
-        return new Roster(store, store.disks().stream().map(disk -> new Roster.Disk(disk.osd(), disk.path(), true)).toList());
+        return new Roster(store, store.disks().stream().map(disk -> new Roster.Disk(disk.osd(), disk.path(), true)).toList(), 0);
     }
 
     /** All paths where disks of this store may be. */
@@ -147,10 +147,12 @@ final class RosterMaker {
         List<Path> named = config.disks().isEmpty() ? store.disks().stream().map(StoreFile.Entry::path).toList() : absolute(config.disks());
         List<Path> paths = Stream.concat(named.stream(), store.added().stream().map(StoreFile.Entry::path)).distinct().toList();
         List<Roster.Disk> disks = new ArrayList<>();
+        int generation = 0;
         for (Path path : paths) {
             Optional<Superblock> found = superblock(path);
             if (found.isPresent()) {
                 refuseOtherCluster(store.cluster(), path, found.get());
+                generation = Math.max(generation, found.get().highestGeneration());
                 if (found.get().state() != Superblock.REMOVED) {
                     disks.add(new Roster.Disk(found.get().osd(), path, true));
                 }
@@ -158,7 +160,7 @@ final class RosterMaker {
                 disks.add(new Roster.Disk(osdOfOld(store, path), path, false));
             }
         }
-        return new Roster(MovedMembers.find(store, config.data(), paths), disks);
+        return new Roster(MovedMembers.find(store, config.data(), paths), disks, generation);
     }
 
     /** Whose disk was at this path at the first start; a path that is new is shown with the last OSD. */

@@ -56,9 +56,10 @@ record Identity(ClusterId cluster, NodeId node, int incarnation, UUID group, int
 
     Identity asUsed() { return new Identity(cluster, node, incarnation, group, generation, true, newcomer, Optional.empty()); }
 
-    /** On its way to a group of its own, of the next generation. */
-    Identity recovering(UUID next, LogPosition last) {
-        return new Identity(cluster, node, incarnation, next, generation + 1, true, false, Optional.of(new Recovery(group, last)));
+    /** On its way to a group of its own, of a generation above its own and the one that others have seen. */
+    Identity recovering(UUID next, int seen, LogPosition last) {
+        return new Identity(cluster, node, incarnation, next, Math.max(generation, seen) + 1, true, false,
+                Optional.of(new Recovery(group, last)));
     }
 
     byte[] encode() {

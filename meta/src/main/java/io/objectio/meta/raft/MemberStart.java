@@ -109,13 +109,13 @@ final class MemberStart<R> {
         }
     }
 
-    private Identity recovered(Identity found, SoleSurvivor<R> survivor) throws IOException, StartRefused {
+    private Identity recovered(Identity found, SoleSurvivor<R> survivor) throws IOException, StartRefused, InterruptedException {
         Identity self = found;
         if (self.recovery().isPresent()) {
             self = survivor.complete(self, self.recovery().get());
         }
-        if (config.begin() instanceof RaftMemberConfig.Begin.AsSurvivor(var acceptLoss)) {
-            self = survivor.begin(self, acceptLoss, random);
+        if (config.begin() instanceof RaftMemberConfig.Begin.AsSurvivor wish) {
+            self = survivor.begin(self, wish, random);
         }
         return self.recovery().isPresent() ? survivor.complete(self, self.recovery().get()) : self;
     }

@@ -29,6 +29,12 @@ public record RaftMemberConfig(Peer self, Path directory, Begin begin, Optional<
      */
     public record Peer(NodeId node, String address, String rpcAddress) {}
 
+    /** Those who remember which groups of this cluster have served. */
+    public interface Witnesses {
+        /** The highest generation that any of them has seen, 0 for none. addresses: {@link ReplicatedState#witnesses}. */
+        int generation(List<String> addresses) throws InterruptedException;
+    }
+
     /** What a member with an empty directory does. */
     public sealed interface Begin {
         /**
@@ -54,9 +60,12 @@ public record RaftMemberConfig(Peer self, Path directory, Begin begin, Optional<
         /**
          * The others are lost: makes a group of this member alone out of what its folder has (see {@link SoleSurvivor}).
          *
-         * @param acceptLoss also where something that was synced is missing or damaged
+         * @param acceptLoss also where something that was synced is missing or damaged, or a later group has served
          */
-        record AsSurvivor(boolean acceptLoss) implements Begin {}
+        record AsSurvivor(boolean acceptLoss, Witnesses witnesses) implements Begin {
+            /** With nobody to ask. */
+            public AsSurvivor(boolean acceptLoss) { this(acceptLoss, _ -> 0); }
+        }
 
         /** Refuses: a member that lost its directory must not begin anew by itself. */
         record Not() implements Begin {}

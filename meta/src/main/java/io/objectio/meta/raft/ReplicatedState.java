@@ -29,8 +29,18 @@ public interface ReplicatedState<R> extends AutoCloseable {
     /** The bytes of the last {@link LogEntry.Configuration}. */
     Optional<byte[]> configuration();
 
-    /** What has to be applied next where the log may have lost entries that were acknowledged: commands as a proposer would give them. */
-    List<byte[]> commandsAfterLoss();
+    /**
+     * What has to be applied next where the log may have lost entries that were acknowledged: commands as a proposer would give them.
+     *
+     * @param generation of the group that begins
+     */
+    List<byte[]> commandsAfterLoss(int generation);
+
+    /** Addresses of processes that remember the generations that they have seen. */
+    default List<String> witnesses() { return List.of(); }
+
+    /** Those that an entry would add; it is not applied. */
+    default List<String> witnessesIn(LogEntry.Commands entry) { return List.of(); }
 
     /** Returns when all that was applied is on stable storage. */
     void flush() throws IOException;

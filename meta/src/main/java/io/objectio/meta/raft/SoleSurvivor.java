@@ -11,6 +11,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -31,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * The group gets another id because the lost members may come back: they would be a majority of the old one. What is in the state is the new
- * group's first snapshot, its log begins behind it.
+ * group's first snapshot, its log begins behind it. Its generation is above all that the disks have seen: two groups of one generation would give out the same ids.
  *
  * @param <R> the answer to one command
  */
@@ -53,10 +55,11 @@ final class SoleSurvivor<R> {
     /**
      * Decides what is kept and begins; the same identity where this member is the whole group already and lacks nothing.
      *
-     * @param acceptLoss goes on without entries that were written here once
      * @throws StartRefused if something is missing; nothing was changed
      */
-    Identity begin(Identity identity, boolean acceptLoss, RandomSource random) throws IOException, StartRefused {
+    Identity begin(Identity identity, RaftMemberConfig.Begin.AsSurvivor wish, RandomSource random)
+            throws IOException, StartRefused, InterruptedException {
+        boolean acceptLoss = wish.acceptLoss();
         if (!identity.used()) {
             throw new StartRefused(ExitCode.REFUSED,
                     self.node() + " was never in use: there is nothing that --bootstrap-single could keep");
@@ -64,16 +67,26 @@ final class SoleSurvivor<R> {
         Guard guard = guard(identity, acceptLoss);
         LogPosition applied;
         boolean alone;
+        SurvivingLog kept;
+        Set<String> witnesses;
+        Path group = folder.groupFolder(identity.group());
         try (ReplicatedState<R> state = states.open(guard.installed())) {
             applied = state.applied();
             alone = state.configuration().isPresent() && GroupPeers.in(state.configuration().get()).size() == 1;
+            kept = SurvivingLog.read(group, applied);
+            witnesses = witnesses(state, kept);
         }
-        Path group = folder.groupFolder(identity.group());
-        if (alone && isWhole(group, guard, applied)) {
+        int seen = wish.witnesses().generation(List.copyOf(witnesses));
+        if (seen > identity.generation() && !acceptLoss) {
+            throw new StartRefused(ExitCode.REFUSED, "The metadata of " + self.node() + " is of generation " + identity.generation()
+                    + ", and the disks have seen generation " + seen
+                    + ": another member went on alone before, and has all that was written since."
+                    + " Nothing was changed. Start that one. If it is lost, too, --force goes on without what it had.");
+        }
+        if (alone && seen <= identity.generation() && isWhole(group, guard, applied)) {
             log.info("this member is the whole group already and lacks nothing, it starts as it is group={}", identity.group());
             return identity;
         }
-        SurvivingLog kept = SurvivingLog.read(group, applied);
         long shown = LatestLink.find(folder.raft()).map(LogPosition::index).orElse(-1L);
         long reached = Math.max(kept.reached(), Math.max(shown, Math.max(guard.flushed().index(), guard.installed().index())));
         if (kept.last().index() < reached) {
@@ -86,11 +99,22 @@ final class SoleSurvivor<R> {
             }
             log.error("entries of the metadata log are given up: {}", what);
         }
-        Identity next = identity.recovering(new UUID(random.nextLong(), random.nextLong()), kept.last());
+        Identity next = identity.recovering(new UUID(random.nextLong(), random.nextLong()), seen, kept.last());
         folder.put(next);
         log.warn("the metadata group begins anew with this member node={} keeps={} group={} generation={}", self.node(), kept.last(),
                 next.group(), next.generation());
         return next;
+    }
+
+    /** After a crash the state lacks those that came last. */
+    private Set<String> witnesses(ReplicatedState<R> state, SurvivingLog kept) throws IOException {
+        Set<String> witnesses = new TreeSet<>(state.witnesses());
+        kept.replay(state.applied(), proto -> {
+            if (entry(proto) instanceof LogEntry.Commands commands) {
+                witnesses.addAll(state.witnessesIn(commands));
+            }
+        });
+        return witnesses;
     }
 
     private Guard guard(Identity identity, boolean acceptLoss) throws IOException, StartRefused {
@@ -124,7 +148,7 @@ final class SoleSurvivor<R> {
                 replay(state, recovery);
             }
             if (state.applied().index() < first.index()) {
-                state.apply(List.of(new LogEntry.Commands(first, framing.frame(state.commandsAfterLoss()))));
+                state.apply(List.of(new LogEntry.Commands(first, framing.frame(state.commandsAfterLoss(identity.generation())))));
             }
             if (state.applied().index() < last.index()) {
                 RaftPeer peer = GroupPeers.peer(self, identity.peerName());

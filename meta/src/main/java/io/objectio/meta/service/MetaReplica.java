@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.cluster.OsdRow;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.LogCommand;
 import io.objectio.meta.command.LogEntryCodec;
@@ -15,6 +16,7 @@ import io.objectio.meta.store.RocksMemory;
 import io.objectio.meta.store.RocksRowStore;
 import io.objectio.meta.store.RowStore;
 import io.objectio.meta.store.StoreFailure;
+import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +25,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The metadata state as the Raft log drives it. One instance per open store. */
 public final class MetaReplica implements ReplicatedState<MutationAnswer> {
@@ -123,14 +127,32 @@ public final class MetaReplica implements ReplicatedState<MutationAnswer> {
         }
     }
 
-    /** The time stays that of the last command. */
+    /** Generations that this state never saw are ended too, so that what was written in them can be taken in. The time stays that of the last command. */
     @Override
-    public List<byte[]> commandsAfterLoss() {
+    public List<byte[]> commandsAfterLoss(int generation) {
         try (MetaReader reader = state.read()) {
             return reader.generation() == 0
                     ? List.of()
-                    : List.of(LogEntryCodec.encode(LogCommand.of(Instant.EPOCH, new Command.BeginGeneration(reader.generation()))));
+                    : IntStream.range(reader.generation(), generation)
+                            .mapToObj(ended -> LogEntryCodec.encode(LogCommand.of(Instant.EPOCH, new Command.BeginGeneration(ended))))
+                            .toList();
         }
+    }
+
+    @Override
+    public List<String> witnesses() {
+        try (MetaReader reader = state.read()) {
+            return reader.generation() == 0 ? List.of() : reader.map().osds().stream().map(OsdRow::address).toList();
+        }
+    }
+
+    @Override
+    public List<String> witnessesIn(LogEntry.Commands entry) {
+        return LogEntryCodec.decode(entry.body()).commands().stream()
+                .flatMap(one -> one.command() instanceof Command.Outside(Mutation.RegisterOsd osd)
+                        ? Stream.of(osd.address())
+                        : Stream.empty())
+                .toList();
     }
 
     @Override

@@ -33,7 +33,7 @@ class CheckpointsTest {
         public Optional<byte[]> configuration() { return Optional.empty(); }
 
         @Override
-        public List<byte[]> commandsAfterLoss() { return List.of(); }
+        public List<byte[]> commandsAfterLoss(int generation) { return List.of(); }
 
         @Override
         public void flush() {}

@@ -122,6 +122,20 @@ class SoleSurvivorTest {
     }
 
     @Test
+    @DisplayName("S50: a member that an earlier recovery has left behind goes on only when told, and in a generation that no disk has seen")
+    void beginsNoGenerationTwice() throws Exception {
+        int index = latest();
+        Path folder = copy(index);
+        assertThatThrownBy(() -> start(index, new Begin.AsSurvivor(false, _ -> 2))).isInstanceOf(StartRefused.class)
+                .hasMessageContaining("the disks have seen generation 2");
+        assertThat(RaftMember.generation(folder)).isEqualTo(1);
+
+        Members.Member survivor = start(index, new Begin.AsSurvivor(true, _ -> 2));
+        survivor.awaitReady();
+        assertThat(survivor.raft().self().generation()).isEqualTo(3);
+    }
+
+    @Test
     @DisplayName("S51, S52: a member of the lost group enters the new one, its folder is kept aside")
     void takesTheOthersBackFromTheirOldFolders() throws Exception {
         int index = latest();
@@ -154,7 +168,7 @@ class SoleSurvivorTest {
                 StateFolder<Long> states = new StateFolder<>(open, List.of(),
                         new TestState.Opener());
                 SoleSurvivor<Long> survivor = new SoleSurvivor<>(open, states, TestState.FRAMING, peers.get(index));
-                Identity next = survivor.begin(open.identity(), false, RandomSource.secure());
+                Identity next = survivor.begin(open.identity(), new Begin.AsSurvivor(false), RandomSource.secure());
                 if (allButTheLastWord) {
                     survivor.complete(next, next.recovery().orElseThrow());
                     open.put(next);

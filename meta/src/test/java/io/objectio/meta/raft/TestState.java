@@ -91,7 +91,9 @@ final class TestState implements ReplicatedState<Long> {
     public synchronized Optional<byte[]> configuration() { return configuration; }
 
     @Override
-    public List<byte[]> commandsAfterLoss() { return List.of("began anew".getBytes(java.nio.charset.StandardCharsets.UTF_8)); }
+    public List<byte[]> commandsAfterLoss(int generation) {
+        return List.of("began anew".getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    }
 
     @Override
     public synchronized void flush() throws IOException { write(directory.resolve(FILE)); }

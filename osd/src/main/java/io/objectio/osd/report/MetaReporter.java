@@ -115,6 +115,11 @@ public final class MetaReporter implements AutoCloseable {
         register();
     }
 
+    /** The highest of the metadata that this OSD or one of its disks has heard of. */
+    public int generation() {
+        return generations.highest();
+    }
+
     /** Done when meta knows this OSD for the first time. */
     public CompletableFuture<Void> registered() { return firstRegistered.copy(); }
 

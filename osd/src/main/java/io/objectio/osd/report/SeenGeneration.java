@@ -22,12 +22,16 @@ final class SeenGeneration {
 
     SeenGeneration(Disks disks) { this.disks = disks; }
 
-    /** May an answer of that generation be acted on? The disks keep a newer one. */
-    synchronized boolean accepts(int generation) {
+    synchronized int highest() {
         for (DiskStore disk : disks.open()) {
             highest = Math.max(highest, disk.identity().highestGeneration());
         }
-        if (generation < highest) {
+        return highest;
+    }
+
+    /** May an answer of that generation be acted on? The disks keep a newer one. */
+    synchronized boolean accepts(int generation) {
+        if (generation < highest()) {
             if (refused != generation) {
                 refused = generation;
                 log.error(
@@ -38,6 +42,9 @@ final class SeenGeneration {
             return false;
         }
         if (generation > highest) {
+            if (highest > 0) {
+                log.warn("the metadata has begun anew generation={} before={}", generation, highest);
+            }
             highest = generation;
             told.clear();
         }

@@ -20,6 +20,7 @@ import io.objectio.protocol.rpc.RpcPeer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 
 /**
  * Answers every request to an OSD. A damaged shard is answered CORRUPT and left where it is: its good granules may be the last source of a
@@ -38,7 +39,7 @@ public final class OsdHandler implements RpcHandler {
     private final ForegroundWatch foreground;
 
     /** Who does what is not done by a disk's store alone. */
-    public record Services(Rebuilder rebuilder, DiskControl control, ScrubControl scrubs) {}
+    public record Services(Rebuilder rebuilder, DiskControl control, ScrubControl scrubs, IntSupplier generation) {}
 
     public OsdHandler(Disks disks, WriteFence fence, Services services, Ticker ticker, Scheduler scheduler) {
         this.disks = disks;
@@ -67,6 +68,9 @@ public final class OsdHandler implements RpcHandler {
         }
         if (asked instanceof OsdRequest.ArmFault order) {
             return services.control().fault(order).thenApply(response -> response);
+        }
+        if (asked instanceof OsdRequest.GetGeneration) {
+            return done(generation());
         }
         Optional<DiskStore> store = disks.find(asked.disk());
         if (store.isEmpty()) {
@@ -104,6 +108,7 @@ public final class OsdHandler implements RpcHandler {
             }
             case OsdRequest.ControlDisk order -> services.control().control(order);
             case OsdRequest.ArmFault order -> services.control().fault(order);
+            case OsdRequest.GetGeneration() -> done(generation());
             case OsdRequest.DescribeShard(_, var shard) -> store.describe(shard).thenApply(Reasons::of);
             case OsdRequest.RebuildShards rebuild -> rebuild(store, rebuild);
             case OsdRequest.SumBlob sum -> services.rebuilder().sum(sum);
@@ -113,6 +118,8 @@ public final class OsdHandler implements RpcHandler {
             case OsdRequest.ControlScrub(_, var order) -> services.scrubs().control(store, order).thenApply(OsdResponse.ScrubIs::new);
         };
     }
+
+    private OsdResponse generation() { return new OsdResponse.GenerationIs(services.generation().getAsInt()); }
 
     private CompletableFuture<OsdResponse> rebuild(DiskStore store, OsdRequest.RebuildShards request) {
         Optional<OsdResponse> wrong = services.rebuilder().wrong(request);
@@ -154,7 +161,7 @@ public final class OsdHandler implements RpcHandler {
             case GATEWAY -> switch (request) {
                 case WriteCell _,OsdRequest.AbandonShard _,ReadCell _,OsdRequest.VerifyShards _,OsdRequest.ListShards _,OsdRequest.DescribeShard _ ->
                     true;
-                case OsdRequest.DeleteShards _,OsdRequest.RebuildShards _,OsdRequest.ControlDisk _,OsdRequest.ArmFault _,OsdRequest.ControlScrub _,OsdRequest.ReadShards _,OsdRequest.SumBlob _ ->
+                case OsdRequest.DeleteShards _,OsdRequest.RebuildShards _,OsdRequest.ControlDisk _,OsdRequest.ArmFault _,OsdRequest.ControlScrub _,OsdRequest.ReadShards _,OsdRequest.SumBlob _,OsdRequest.GetGeneration _ ->
                     false;
             };
             case OSD, REPAIR -> !ofMeta(request);

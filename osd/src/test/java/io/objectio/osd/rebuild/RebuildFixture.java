@@ -141,7 +141,7 @@ final class RebuildFixture {
                 public CompletableFuture<OsdResponse> fault(OsdRequest.ArmFault order) { throw new AssertionError("not asked here"); }
             }, (_, _) -> {
                 throw new AssertionError("nothing is scrubbed here");
-            }), Ticker.system(), scheduler);
+            }, () -> 1), Ticker.system(), scheduler);
             registration = network.serve(osd.name(), handler, executor, 16_384);
         }
 

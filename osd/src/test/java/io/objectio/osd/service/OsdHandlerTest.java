@@ -92,7 +92,7 @@ class OsdHandlerTest {
         }
     }, new NoOrders(), (_, _) -> {
         throw new AssertionError("not asked here");
-    }), time, time);
+    }, () -> 1), time, time);
     private int payloadsHeld;
 
     @BeforeEach

@@ -127,6 +127,12 @@ public sealed interface OsdRequest extends Message {
         }
     }
 
+    /** The highest generation of metadata that this OSD or one of its disks has heard of. Answer: GenerationIs. */
+    record GetGeneration() implements OsdRequest {
+        @Override
+        public DiskId disk() { return NO_DISK; }
+    }
+
     /** In place of a disk where there is none yet. */
     DiskId NO_DISK = new DiskId(0, 0);
 

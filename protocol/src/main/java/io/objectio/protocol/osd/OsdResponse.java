@@ -95,6 +95,9 @@ public sealed interface OsdResponse extends Message {
 
     record ScrubIs(ScrubStatus status) implements OsdResponse {}
 
+    /** 0: it has heard of none. */
+    record GenerationIs(int generation) implements OsdResponse {}
+
     /**
      * The scrub of one disk.
      *

@@ -24,6 +24,7 @@ final class MessageTypes {
     static final int READ_SHARDS = 0x013c;
     static final int ARM_FAULT = 0x013d;
     static final int SUM_BLOB = 0x013e;
+    static final int GET_GENERATION = 0x0148;
 
     static final int CELL_RECEIVED = 0x0201;
     static final int SHARD_DURABLE = 0x0202;
@@ -39,6 +40,7 @@ final class MessageTypes {
     static final int SCRUB_IS = 0x023d;
     static final int SHARDS_DATA = 0x023e;
     static final int BLOB_SUMMED = 0x023f;
+    static final int GENERATION_IS = 0x024a;
 
     static final int SUBMIT = 0x0301;
     static final int RENEW_SESSION = 0x0302;

@@ -54,6 +54,7 @@ final class OsdCodecs {
             case OsdRequest.DescribeShard _ -> MessageTypes.DESCRIBE_SHARD;
             case OsdRequest.RebuildShards _ -> MessageTypes.REBUILD_SHARDS;
             case OsdRequest.ControlScrub _ -> MessageTypes.CONTROL_SCRUB;
+            case OsdRequest.GetGeneration _ -> MessageTypes.GET_GENERATION;
             case OsdRequest.ReadShards _ -> MessageTypes.READ_SHARDS;
             case OsdRequest.SumBlob _ -> MessageTypes.SUM_BLOB;
         };
@@ -86,6 +87,8 @@ final class OsdCodecs {
             case OsdRequest.DescribeShard(_, var shard) -> out.shard(shard);
             case OsdRequest.RebuildShards(_, var blobs) -> out.list(blobs, RebuildCodec::putBlob);
             case OsdRequest.ControlScrub(_, var order) -> Fields.putEnum(out, order);
+            case OsdRequest.GetGeneration() -> {
+            }
             case OsdRequest.ReadShards(_, var shards) -> out.list(shards, FieldWriter::shard);
             case OsdRequest.SumBlob sum -> RebuildCodec.putSum(out, sum);
         }
@@ -142,6 +145,10 @@ final class OsdCodecs {
                 DiskId disk = Fields.getDisk(in);
                 yield Optional.of(new OsdRequest.ControlScrub(disk, in.enumOf(OsdRequest.ScrubOrder.values())));
             }
+            case MessageTypes.GET_GENERATION -> {
+                DiskId _ = Fields.getDisk(in);
+                yield Optional.of(new OsdRequest.GetGeneration());
+            }
             case MessageTypes.READ_SHARDS -> {
                 DiskId disk = Fields.getDisk(in);
                 yield Optional.of(new OsdRequest.ReadShards(disk, in.list(FieldReader::shard)));
@@ -183,6 +190,7 @@ final class OsdCodecs {
             case OsdResponse.Described _ -> MessageTypes.DESCRIBED;
             case OsdResponse.Rebuilt _ -> MessageTypes.REBUILT;
             case OsdResponse.ScrubIs _ -> MessageTypes.SCRUB_IS;
+            case OsdResponse.GenerationIs _ -> MessageTypes.GENERATION_IS;
             case OsdResponse.ShardsData _ -> MessageTypes.SHARDS_DATA;
             case OsdResponse.BlobSummed _ -> MessageTypes.BLOB_SUMMED;
         };
@@ -210,6 +218,7 @@ final class OsdCodecs {
                 RebuildCodec.putForeground(out, foreground);
             }
             case OsdResponse.ScrubIs(var status) -> RebuildCodec.putScrub(out, status);
+            case OsdResponse.GenerationIs(var generation) -> out.u16(generation);
             case OsdResponse.ShardsData(var parts, _) -> out.list(parts, RebuildCodec::putPart);
             case OsdResponse.BlobSummed(var plain, var shards, var md5s) -> out.i32(plain).crcs(shards).list(md5s, FieldWriter::bytes);
         }
@@ -251,6 +260,7 @@ final class OsdCodecs {
                 yield Optional.of(new OsdResponse.Rebuilt(results, RebuildCodec.getForeground(in)));
             }
             case MessageTypes.SCRUB_IS -> Optional.of(new OsdResponse.ScrubIs(RebuildCodec.getScrub(in)));
+            case MessageTypes.GENERATION_IS -> Optional.of(new OsdResponse.GenerationIs(in.u16()));
             case MessageTypes.SHARDS_DATA -> Optional.of(new OsdResponse.ShardsData(in.list(RebuildCodec::getPart), payload));
             default -> Optional.empty();
         };

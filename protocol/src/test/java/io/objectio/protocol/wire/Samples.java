@@ -159,6 +159,8 @@ final class Samples {
                 new OsdResponse.Refused(OsdResponse.Reason.STALE_EPOCH, "epoch 1.4 is older than 1.5"),
                 new OsdRequest.ControlScrub(DISK, OsdRequest.ScrubOrder.STOP),
                 new OsdResponse.ScrubIs(SCRUB),
+                new OsdRequest.GetGeneration(),
+                new OsdResponse.GenerationIs(3),
                 new OsdResponse.Described(4096, -2, Bytes.of(new byte[]{9, 8, 7})),
                 new OsdResponse.BlobSummed(-3, CrcList.of(1, 2, 3, 4, 5, 6), List.of(Bytes.of(new byte[]{1, 2}))),
                 new OsdResponse.Rebuilt(List.of(new RebuildResult(PG, BLOB,
