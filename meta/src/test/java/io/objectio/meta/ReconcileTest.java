@@ -6,6 +6,7 @@ import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
+import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.OsdId;
@@ -21,6 +22,7 @@ import io.objectio.protocol.meta.Mutation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +89,30 @@ class ReconcileTest {
             assertThat(((Reconciled) store.ask(new AdminRequest.Reconcile(mended.cursor(), false, false))).cursor()).as("the end")
                     .isEmpty();
             assertThat(store.refusal(new AdminRequest.Reconcile("99", false, false))).isInstanceOf(MetaResponse.Failed.class);
+        }
+    }
+
+    @Test
+    @DisplayName("S76: shards of disks that were replaced meanwhile are found, and so are those that were made anew")
+    void findsWhatLeftADiskThatIsGone() throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            PgRow pg = store.group();
+            BucketId bucket = store.createBucket(1, "photos");
+            BlobId moved = store.putObject(bucket, "moved", 2);
+            BlobId mended = store.putObject(bucket, "mended", 3);
+            store.lose(mended, 5);
+            for (int index = 0; index < 6; index++) {
+                store.inventories.put(index < 5 ? pg.slots().get(index).current() : LATER,
+                        List.of(new ShardId(pg.id(), moved, index), new ShardId(pg.id(), mended, index)));
+            }
+            laterDiskComes(store);
+            store.submit(new Mutation.DiskChanged(pg.slots().get(5).current(), LIFE, DiskState.AWAY, "gone"));
+
+            assertThat(((Reconciled) store.ask(new AdminRequest.Reconcile("", false, false))).placed()).isEqualTo(2);
+
+            for (BlobId blob : List.of(moved, mended)) {
+                assertThat(exceptions(store, pg, blob)).containsExactly(new ShardException(5, Optional.of(new Elsewhere(LATER, LIFE))));
+            }
         }
     }
 }

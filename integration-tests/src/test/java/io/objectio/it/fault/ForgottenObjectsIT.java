@@ -1,6 +1,7 @@
 package io.objectio.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.files.Trees;
 import io.objectio.it.cluster.Clients;
@@ -11,12 +12,17 @@ import io.objectio.it.cluster.StoreNumbers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -31,7 +37,7 @@ class ForgottenObjectsIT {
     @TempDir
     Path folder;
 
-    private final Map<String, byte[]> acknowledged = new TreeMap<>();
+    private final Map<String, byte[]> acknowledged = new ConcurrentSkipListMap<>();
 
     private String put(S3Client client, String key, int size, String seed) {
         byte[] bytes = Deterministic.bytes(seed, size);
@@ -60,6 +66,84 @@ class ForgottenObjectsIT {
         }
     }
 
+    private List<Path> keepCopies() throws IOException {
+        List<Path> old = copies();
+        Files.createDirectory(folder.resolve("old"));
+        for (Path copy : old) {
+            Trees.copy(copy, folder.resolve("old").resolve(copy.getParent().getFileName()));
+        }
+        return old;
+    }
+
+    private void loseAllBut(List<Path> old) throws IOException {
+        Files.move(folder.resolve("data/meta"), folder.resolve("lost"));
+        for (Path copy : copies()) {
+            Files.move(copy, folder.resolve("newer-" + copy.getParent().getFileName()));
+        }
+        for (Path copy : old) {
+            Trees.copy(folder.resolve("old").resolve(copy.getParent().getFileName()), copy);
+        }
+    }
+
+    private void readsEverything(S3Client client) {
+        acknowledged
+                .forEach((key, bytes) -> assertThat(client.getObjectAsBytes(request -> request.bucket(BUCKET).key(key)).asByteArrayUnsafe())
+                        .as(key).isEqualTo(bytes));
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("S76: the metadata has forgotten that small objects were written anew, three disks replaced and groups made: no object is lost for it")
+    void whatTheStoreDidByItselfIsTakenInToo() throws Exception {
+        Path data = folder.resolve("data");
+        List<String> deleted = IntStream.range(0, 400).filter(i -> i % 4 != 0).mapToObj(i -> "small" + i).toList();
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
+            client.createBucket(request -> request.bucket(BUCKET));
+            try (ExecutorService writers = Executors.newFixedThreadPool(32)) {
+                IntStream.range(0, 400).forEach(i -> writers.execute(() -> put(client, "small" + i, 10_000, "small" + i)));
+            }
+            assertThat(acknowledged).hasSize(400);
+            IntStream.range(0, 12).forEach(i -> put(client, "large" + i, 5_000_000, "large" + i));
+            assertThat(store.stop()).as(store.text()).isZero();
+        }
+        List<Path> old = keepCopies();
+        try (StandaloneProcess store = StandaloneProcess.start(data, "--gc-window", "1s"); S3Client client = Clients.aws(store)) {
+            delete(client, deleted);
+            await().atMost(Duration.ofMinutes(1)).until(() -> store.text().contains("rewritten blobs="));
+            for (int osd = 2; osd <= 4; osd++) {
+                replace(store, "osd" + osd, "disk" + 2 * osd);
+            }
+            IntStream.range(0, 24).forEach(i -> put(client, "later" + i, 5_000_000, "later" + i));
+            store.kill();
+        }
+        loseAllBut(old);
+
+        try (StandaloneProcess store = StandaloneProcess.start(data, "--bootstrap-single", "--force", "--gc-window", "1s");
+                S3Client client = Clients.aws(store)) {
+            OperatorCli.Result reconciled = OperatorCli.run(store, "meta", "reconcile");
+            assertThat(reconciled.out()).doesNotContain(BUCKET + "/");
+            await().atMost(Duration.ofSeconds(20)).ignoreExceptions().untilAsserted(() -> readsEverything(client));
+            delete(client, deleted);
+            assertThat(OperatorCli.run(store, "gc", "resume", "--yes").exitCode()).isZero();
+            await().atMost(Duration.ofMinutes(2)).until(() -> OperatorCli.verifies(data));
+            readsEverything(client);
+        }
+    }
+
+    private void delete(S3Client client, List<String> keys) {
+        keys.forEach(key -> client.deleteObject(request -> request.bucket(BUCKET).key(key)));
+        keys.forEach(acknowledged::remove);
+    }
+
+    private void replace(StandaloneProcess store, String osd, String disk) throws IOException {
+        String added = store.data().resolve("new-" + disk).toString();
+        assertThat(OperatorCli.run(store, "osd", "disk-init", osd, added, "--yes").exitCode()).isZero();
+        assertThat(OperatorCli.run(store, "osd", "disk-add", osd, added, "--yes").exitCode()).isZero();
+        assertThat(OperatorCli.run(store, "osd", "disk-fail", osd, disk, "--yes").exitCode()).isZero();
+        await().atMost(Duration.ofMinutes(1)).until(() -> OperatorCli.run(store, "osd", "remove", osd, disk, "--yes").exitCode() == 0);
+        Files.move(store.data().resolve(disk), folder.resolve(disk));
+    }
+
     @Test
     @DisplayName("After a recovery from old metadata, meta reconcile brings back every object that was acknowledged since, in packs, alone and in parts")
     void whatOnlyTheDisksKnowIsTakenInAgain() throws Exception {
@@ -70,11 +154,7 @@ class ForgottenObjectsIT {
             put(client, "kept", 70_000, "kept");
             assertThat(store.stop()).as(store.text()).isZero();
         }
-        List<Path> old = copies();
-        Files.createDirectory(folder.resolve("old"));
-        for (Path copy : old) {
-            Trees.copy(copy, folder.resolve("old").resolve(copy.getParent().getFileName()));
-        }
+        List<Path> old = keepCopies();
         Map<String, String> etags = new TreeMap<>();
         try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
             put(client, "replaced", 6000, "newer");
@@ -86,17 +166,12 @@ class ForgottenObjectsIT {
             etags.put("parts", upload(client, "parts"));
             store.kill();
         }
-        Files.move(data.resolve("meta"), folder.resolve("lost"));
-        for (Path copy : copies()) {
-            Files.move(copy, folder.resolve("newer-" + copy.getParent().getFileName()));
-        }
-        for (Path copy : old) {
-            Trees.copy(folder.resolve("old").resolve(copy.getParent().getFileName()), copy);
-        }
+        loseAllBut(old);
 
         try (StandaloneProcess store = StandaloneProcess.start(data, "--bootstrap-single", "--force");
                 S3Client client = Clients.aws(store)) {
             assertThat(client.listObjectsV2(request -> request.bucket(BUCKET)).keyCount()).as("the rest is forgotten").isEqualTo(2);
+            assertThat(OperatorCli.run(store, "gc", "resume", "--yes").err()).as("too soon").contains("first objectio-cli meta reconcile");
             OperatorCli.Result without = OperatorCli.run(store, "meta", "reconcile", "--dry-run");
             assertThat(without.exitCode()).as(without.out()).isEqualTo(8);
             assertThat(without.out()).contains("Would take:  66 objects").contains("forgotten/parts: an upload of 2 parts");
@@ -105,9 +180,7 @@ class ForgottenObjectsIT {
 
             assertThat(reconciled.exitCode()).as(reconciled.out() + reconciled.err()).isZero();
             assertThat(reconciled.out()).contains("Taken in:    67 objects");
-            acknowledged.forEach(
-                    (key, bytes) -> assertThat(client.getObjectAsBytes(request -> request.bucket(BUCKET).key(key)).asByteArrayUnsafe())
-                            .as(key).isEqualTo(bytes));
+            readsEverything(client);
             etags.forEach((key, etag) -> assertThat(client.headObject(request -> request.bucket(BUCKET).key(key)).eTag()).as(key)
                     .isEqualTo(etag));
             assertThat(OperatorCli.run(store, "meta", "reconcile").out()).as("once").contains("Taken in:    0 objects");

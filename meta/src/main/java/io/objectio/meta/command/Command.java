@@ -148,9 +148,18 @@ public sealed interface Command {
     /**
      * Objects that only the disks know, each with the blobs that it names: a commit was lost with the metadata that had it. All that share a blob come together, as
      * nobody looks for the others once the blob has a row. Answer: Each. Refused unless removal is stopped, as their shards may be gone then.
+     *
+     * @param groups  of their blobs, that were lost too
+     * @param objects CommitObject, or MoveExtent for one whose bytes were only written anew
      */
-    record AdoptObjects(List<Mutation.CommitObject> objects) implements LeaderCommand {
-        public AdoptObjects { objects = List.copyOf(objects); }
+    record AdoptObjects(List<PgRow> groups, List<Mutation.OfBody> objects) implements LeaderCommand {
+        public AdoptObjects {
+            groups = List.copyOf(groups);
+            objects = List.copyOf(objects);
+            if (!objects.stream().allMatch(one -> one instanceof Mutation.CommitObject || one instanceof Mutation.MoveExtent)) {
+                throw new IllegalArgumentException("only objects and their extents are taken in");
+            }
+        }
     }
 
     /** Nothing is removed until {@link ResumeRemoval}. reason: for people, not empty; where removal is stopped already, the first one stays. */

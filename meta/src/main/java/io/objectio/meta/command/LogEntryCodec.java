@@ -70,8 +70,9 @@ import java.util.List;
  * 1007 EndMove      : group 8 | slot 1 | current 16 | previous 16 | epoch of the group 8
  * 1008 CancelMove   : the same
  * 1009 BeginGeneration: generation before 2
- * 100a AdoptObjects : list of what CommitObject has
+ * 100a AdoptObjects : list of what CommitObject has (only read)
  * 100b MarkFull     : full 1 | list of PG 8
+ * 100c AdoptObjects : pg rows | list of mutations
  * 1015 SetRepair    : as {@link RepairSettingsCodec} draws it
  * 1016 KeepDamaged  : list of (PG 8, blob 16, slot 1 | disk known 1, disk 16 | problem text) | list of (PG 8, blob 16, slot 1)
  * 1020 CondemnBlobs : window, ms 8 | list of (PG 8 | blob 16 | since, ms 8)
@@ -99,8 +100,9 @@ public final class LogEntryCodec {
     static final int END_MOVE = MutationCodec.FIRST_FREE_TYPE + 7;
     static final int CANCEL_MOVE = MutationCodec.FIRST_FREE_TYPE + 8;
     static final int BEGIN_GENERATION = MutationCodec.FIRST_FREE_TYPE + 9;
-    static final int ADOPT_OBJECTS = MutationCodec.FIRST_FREE_TYPE + 0xa;
+    static final int ADOPT_COMMITS = MutationCodec.FIRST_FREE_TYPE + 0xa;
     static final int MARK_FULL = MutationCodec.FIRST_FREE_TYPE + 0xb;
+    static final int ADOPT_OBJECTS = MutationCodec.FIRST_FREE_TYPE + 0xc;
     /** Before it a slot had no cursor. */
     private static final int OLDEST_LEVEL = 2;
     static final int CONDEMN_BLOBS = MutationCodec.FIRST_FREE_TYPE + 0x20;
@@ -263,8 +265,8 @@ public final class LogEntryCodec {
                 out.u16(before);
                 yield BEGIN_GENERATION;
             }
-            case AdoptObjects(var objects) -> {
-                out.list(objects, MutationCodec::writeBody);
+            case AdoptObjects(var groups, var objects) -> {
+                out.list(groups, ClusterCodec::putPg).list(objects, MutationCodec::write);
                 yield ADOPT_OBJECTS;
             }
             case MarkFull(var full, var pgs) -> {
@@ -337,7 +339,8 @@ public final class LogEntryCodec {
                 yield new CondemnOrphans(disk, incarnation, cap, in.list(LogEntryCodec::getOrphan));
             }
             case BEGIN_GENERATION -> new BeginGeneration(in.u16());
-            case ADOPT_OBJECTS -> new AdoptObjects(in.list(MutationCodec::readCommit));
+            case ADOPT_COMMITS -> new AdoptObjects(List.of(), in.list(MutationCodec::readCommit));
+            case ADOPT_OBJECTS -> new AdoptObjects(in.list(ClusterCodec::getPg), in.list(MutationCodec::readOwner));
             case MARK_FULL -> new MarkFull(in.bool(), in.list(FieldReader::pg));
             case STOP_REMOVAL -> new StopRemoval(in.text());
             case RESUME_REMOVAL -> new ResumeRemoval(in.u16());

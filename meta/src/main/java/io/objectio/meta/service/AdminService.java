@@ -72,9 +72,9 @@ final class AdminService implements AutoCloseable {
         this.ticker = around.ticker();
         this.random = around.random();
         this.rpc = around.rpc();
-        this.removalAdmin = new RemovalAdmin(config.removal(), metaLog, reads, heartbeats, orphans, ticker);
         this.verifier = new Verifier(reads, cache, desk, new DivergedMembers(metaLog, around.rpc()), around.rpc());
         this.reconciler = new Reconciler(reads, cache, metaLog, around.rpc());
+        this.removalAdmin = new RemovalAdmin(config.removal(), metaLog, reads, heartbeats, orphans, reconciler, ticker);
         this.diskAdministration = new DiskAdministration(metaLog, reads, cache, desk, around.rpc(), around.scheduler(), this::disk);
         this.scrubAdmin = new ScrubAdmin(reads, cache, around.rpc());
         this.repairAdmin = new RepairAdmin(reads, cache, metaLog, desk, new ObjectNames(reads, cache, around.rpc()));

@@ -7,12 +7,14 @@ import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
+import io.objectio.common.id.CodingScheme;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.meta.Condition;
 import io.objectio.protocol.meta.Extent;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.Mutation.CommitObject;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.ObjectHead;
@@ -36,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -71,30 +74,34 @@ final class Adoption {
         this.rpc = rpc;
     }
 
-    /** Objects that share a blob, or one that has its own. buckets: the names of all. */
-    Result take(ClusterMap map, Map<BucketId, String> buckets, List<ForgottenObjects.Found> together, boolean dryRun) {
-        Map<ForgottenObjects.Found, Condition> wanted = new HashMap<>();
+    /** What shares a blob, or one object that has its own. buckets: the names of all. */
+    Result take(ClusterMap map, Map<BucketId, String> buckets, List<ForgottenObjects.Item> together, boolean dryRun) {
+        Map<ForgottenObjects.Item, Function<Map<BlobId, Summed>, Mutation.OfBody>> wanted = new HashMap<>();
         List<String> left = new ArrayList<>();
-        for (ForgottenObjects.Found found : together) {
-            if (!buckets.containsKey(found.bucket())) {
-                left.add(name(buckets, found) + ": its bucket is not known any more, and so nor is its name");
-            } else {
-                reads.view(reader -> condition(reader, found)).join().ifPresent(condition -> wanted.put(found, condition));
+        for (ForgottenObjects.Item item : together) {
+            switch (item) {
+                case ForgottenObjects.Rewritten bytes -> wanted.put(bytes, blobs -> move(bytes, blobs));
+                case ForgottenObjects.Found found when !buckets.containsKey(found.bucket()) ->
+                    left.add(name(buckets, found) + ": its bucket is not known any more, and so nor is its name");
+                case ForgottenObjects.Found found -> reads.view(reader -> condition(reader, found)).join()
+                        .ifPresent(condition -> wanted.put(found, blobs -> commit(found, blobs, condition)));
             }
         }
-        List<ForgottenObjects.Found> objects = List.copyOf(wanted.keySet());
+        List<ForgottenObjects.Item> objects = List.copyOf(wanted.keySet());
         if (dryRun || objects.isEmpty()) {
-            return new Result(objects.size(), objects.stream().mapToLong(ForgottenObjects.Found::size).sum(), left);
+            return new Result(objects.size(), objects.stream().mapToLong(ForgottenObjects.Item::size).sum(), left);
         }
         try {
             Map<BlobId, Summed> blobs = sums(map, objects);
-            MutationAnswer answer = metaLog.submit(new Command.AdoptObjects(
-                    objects.stream().map(found -> commit(found, blobs, Objects.requireNonNull(wanted.get(found)))).toList())).join();
+            MutationAnswer answer = metaLog
+                    .submit(new Command.AdoptObjects(ForgottenGroups.of(map, blobs.values().stream().map(Summed::blob).toList()),
+                            objects.stream().map(item -> Objects.requireNonNull(wanted.get(item)).apply(blobs)).toList()))
+                    .join();
             long taken = 0;
             long bytes = 0;
             for (int i = 0; i < objects.size(); i++) {
                 MutationAnswer own = answer instanceof MutationAnswer.Each(var each) ? each.get(i) : answer;
-                if (own instanceof MutationAnswer.Committed) {
+                if (own instanceof MutationAnswer.Committed || own instanceof MutationAnswer.Done) {
                     taken++;
                     bytes += objects.get(i).size();
                 } else {
@@ -121,8 +128,12 @@ final class Adoption {
         return buckets.getOrDefault(name.bucket(), "bucket " + name.bucket()) + "/" + name.key().text();
     }
 
-    private static String name(Map<BucketId, String> buckets, ForgottenObjects.Found found) {
-        return name(buckets, new ForgottenObjects.Name(found.bucket(), found.key())) + ", written " + found.written();
+    private static String name(Map<BucketId, String> buckets, ForgottenObjects.Item item) {
+        return switch (item) {
+            case ForgottenObjects.Found found ->
+                name(buckets, new ForgottenObjects.Name(found.bucket(), found.key())) + ", written " + found.written();
+            case ForgottenObjects.Rewritten bytes -> bytes.size() + " bytes that were written anew out of blob " + bytes.from().blob();
+        };
     }
 
     /** What has to hold so that nothing newer is replaced; empty if something newer is there, or the object itself. */
@@ -137,7 +148,7 @@ final class Adoption {
                 : Optional.of(new Condition(List.of(version.head().etag()), List.of()));
     }
 
-    private Map<BlobId, Summed> sums(ClusterMap map, List<ForgottenObjects.Found> objects) throws NotReadable {
+    private Map<BlobId, Summed> sums(ClusterMap map, List<ForgottenObjects.Item> objects) throws NotReadable {
         Map<BlobId, List<ForgottenObjects.Run>> runs = new HashMap<>();
         objects.forEach(found -> found.runs().forEach(run -> runs.computeIfAbsent(run.blob().blob(), _ -> new ArrayList<>()).add(run)));
         Map<BlobId, Summed> sums = new HashMap<>();
@@ -149,7 +160,7 @@ final class Adoption {
 
     private Summed sum(ClusterMap map, List<ForgottenObjects.Run> runs) throws NotReadable {
         Inventories.Blob blob = runs.getFirst().blob();
-        PgRow group = map.pg(blob.pg()).orElseThrow(() -> new NotReadable("its placement group is not known any more"));
+        CodingScheme scheme = map.pg(blob.pg()).map(PgRow::scheme).orElse(TopologyAdmin.SCHEME);
         Map<Integer, RebuildBlob.Place> places = new TreeMap<>();
         Map<Integer, Inventories.Copy> copies = new TreeMap<>();
         for (Inventories.Copy copy : blob.copies()) {
@@ -162,9 +173,9 @@ final class Adoption {
             throw new NotReadable("its disks are not known");
         }
         // Zeros that fill the last cells count as bytes of the blob: where it ended is not known, and nobody reads them.
-        long length = group.scheme().k() * blob.copies().getFirst().length();
+        long length = scheme.k() * blob.copies().getFirst().length();
         RebuildBlob.Place asked = places.values().iterator().next();
-        Message answer = rpc.call(asked.address(), new OsdRequest.SumBlob(asked.disk(), blob.pg(), blob.blob(), group.scheme(), length,
+        Message answer = rpc.call(asked.address(), new OsdRequest.SumBlob(asked.disk(), blob.pg(), blob.blob(), scheme, length,
                 List.copyOf(places.values()),
                 runs.stream().map(run -> new OsdRequest.SumBlob.Run(run.blobOffset(), run.length())).toList()),
                 READING)
@@ -181,6 +192,14 @@ final class Adoption {
         List<WrittenBlob.Place> durable = copies.values().stream().filter(copy -> copy.crc() == shardCrcs.get(copy.index()))
                 .map(copy -> new WrittenBlob.Place(copy.index(), copy.disk(), map.disk(copy.disk()).orElseThrow().incarnation())).toList();
         return new Summed(new WrittenBlob(blob.pg(), blob.blob(), length, plainCrc, shardCrcs, durable), byRun);
+    }
+
+    private static Mutation.MoveExtent move(ForgottenObjects.Rewritten bytes, Map<BlobId, Summed> blobs) {
+        ForgottenObjects.Run run = bytes.run();
+        return new Mutation.MoveExtent(bytes.from(),
+                new WrittenBody(bytes.instance(),
+                        List.of(new Extent(0, run.blob().pg(), run.blob().blob(), run.blobOffset(), run.length())),
+                        List.of(Objects.requireNonNull(blobs.get(run.blob().blob())).blob())));
     }
 
     private static CommitObject commit(ForgottenObjects.Found found, Map<BlobId, Summed> blobs, Condition condition) {

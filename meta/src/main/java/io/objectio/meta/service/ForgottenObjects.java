@@ -5,6 +5,7 @@ import io.objectio.common.id.BucketId;
 import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.ObjectKey;
 import io.objectio.protocol.manifest.Manifest;
+import io.objectio.protocol.meta.Extent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Objects put together again out of the manifests of blobs that no row names. Of several versions of a key the newest counts. The parts of an upload tell
@@ -30,8 +34,31 @@ final class ForgottenObjects {
         private Run shifted(long by) { return new Run(offset + by, blob, blobOffset, length); }
     }
 
-    /** runs: in order, without a gap. parts: 0 for what was written at once. */
-    record Found(BucketId bucket, ObjectKey key, InstanceId instance, Instant written, long size, List<Run> runs, int parts) {}
+    /** What can be taken in. */
+    sealed interface Item {
+        /** In order, without a gap. */
+        List<Run> runs();
+
+        long size();
+    }
+
+    /** An object. parts: 0 for what was written at once. */
+    record Found(BucketId bucket, ObjectKey key, InstanceId instance, Instant written, long size, List<Run> runs,
+            int parts) implements Item {}
+
+    /** Bytes that the rows know, in a blob out of which they were written anew, and which may be deleted by now. */
+    record Rewritten(InstanceId instance, Extent from, Run run) implements Item {
+        @Override
+        public List<Run> runs() { return List.of(run); }
+
+        @Override
+        public long size() { return run.length(); }
+    }
+
+    /** Of the same bytes in two blobs: one may have been half written or half deleted. */
+    private static final Comparator<Run> BETTER = Comparator
+            .<Run>comparingLong(run -> run.blob().copies().stream().map(Inventories.Copy::index).distinct().count())
+            .thenComparing(run -> run.blob().blob());
 
     record Name(BucketId bucket, ObjectKey key) {}
 
@@ -39,29 +66,33 @@ final class ForgottenObjects {
     private record Written(Manifest.Owner first, List<Run> runs, List<Long> sizes) {}
 
     private final Map<InstanceId, Written> written = new LinkedHashMap<>();
-    private final Map<BlobId, Set<InstanceId>> sharers = new LinkedHashMap<>();
+    private final Map<Map.Entry<InstanceId, Extent>, Rewritten> rewritten = new LinkedHashMap<>();
 
-    void add(Inventories.Blob blob, Manifest manifest) {
-        for (Manifest.Owner owner : manifest.owners()) {
-            Written known = written.computeIfAbsent(owner.instance(), _ -> new Written(owner, new ArrayList<>(), new ArrayList<>()));
-            known.runs().add(new Run(owner.partOffset(), blob, owner.blobOffset(), owner.length()));
-            owner.size().ifPresent(known.sizes()::add);
-            sharers.computeIfAbsent(blob.blob(), _ -> new LinkedHashSet<>()).add(owner.instance());
+    /** extent: where the rows have just these bytes of the owner, if they know them. */
+    void add(Inventories.Blob blob, Manifest.Owner owner, Optional<Extent> extent) {
+        Run run = new Run(owner.partOffset(), blob, owner.blobOffset(), owner.length());
+        if (extent.isPresent()) {
+            rewritten.merge(Map.entry(owner.instance(), extent.get()), new Rewritten(owner.instance(), extent.get(), run),
+                    BinaryOperator.maxBy(Comparator.comparing(Rewritten::run, BETTER)));
+            return;
         }
+        Written known = written.computeIfAbsent(owner.instance(), _ -> new Written(owner, new ArrayList<>(), new ArrayList<>()));
+        known.runs().add(run);
+        owner.size().ifPresent(known.sizes()::add);
     }
 
-    /** Whole objects; those that share a blob together. withUploads: the parts of an upload are one, too. */
-    List<List<Found>> whole(boolean withUploads) {
+    /** Whole objects and rewritten bytes; those that share a blob together. withUploads: the parts of an upload are an object, too. */
+    List<List<Item>> whole(boolean withUploads) {
         Map<Name, Found> newest = new LinkedHashMap<>();
         written.values().stream().flatMap(one -> whole(one).stream()).filter(found -> found.parts() == 0)
                 .forEach(found -> newest.merge(name(found), found, ForgottenObjects::newer));
         if (withUploads) {
             uploads().values().forEach(found -> newest.merge(name(found), found, ForgottenObjects::newer));
         }
-        Map<BlobId, Set<Found>> byBlob = new HashMap<>();
-        Set<Set<Found>> together = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Found found : newest.values()) {
-            Set<Found> own = new LinkedHashSet<>(List.of(found));
+        Map<BlobId, Set<Item>> byBlob = new HashMap<>();
+        Set<Set<Item>> together = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Item found : Stream.<Item>concat(rewritten.values().stream(), newest.values().stream()).toList()) {
+            Set<Item> own = new LinkedHashSet<>(List.of(found));
             found.runs().forEach(run -> own.addAll(byBlob.getOrDefault(run.blob().blob(), Set.of())));
             own.forEach(
                     one -> one.runs().forEach(run -> Optional.ofNullable(byBlob.put(run.blob().blob(), own)).ifPresent(together::remove)));
@@ -76,7 +107,8 @@ final class ForgottenObjects {
 
     /** What an instance has, if that is all of it. */
     private static Optional<Found> whole(Written one) {
-        List<Run> runs = one.runs().stream().sorted(Comparator.comparingLong(Run::offset)).toList();
+        List<Run> runs = List.copyOf(one.runs().stream()
+                .collect(Collectors.toMap(Run::offset, run -> run, BinaryOperator.maxBy(BETTER), TreeMap::new)).values());
         long end = 0;
         for (Run run : runs) {
             end = run.offset() == end ? end + run.length() : -1;

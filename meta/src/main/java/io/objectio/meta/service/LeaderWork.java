@@ -138,7 +138,8 @@ final class LeaderWork {
                 planning.plan(map, reader).ifPresent(commands::add);
                 List<Command> moving = moves.plan(map, pg -> reader.losses(map, pg), reader::moveComplete,
                         Set.copyOf(reader.rebalance().moves()),
-                        new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), reader.slotBytes(map)), now);
+                        new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), reader.slotBytes(map)),
+                        reader.removalStopped().isEmpty(), now);
                 moving.forEach(command -> log.info("slot moves command={}", command));
                 commands.addAll(moving);
                 List<Command> replaced = Superseded.removals(map, reader);

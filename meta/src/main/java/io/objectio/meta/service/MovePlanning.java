@@ -45,6 +45,9 @@ import java.util.stream.Stream;
  * at rest on A         an operator wants it on B (rebalance)                     BeginMove
  * </pre>
  *
+ * <p>While removal is stopped, a move neither ends nor turns unless one of its disks has FAILED: that may have happened in a part of the log that is lost, and the disk
+ * that it would let go of has the only copies.
+ *
  * <p>The wait is short where the loss leaves one spare or none and long where it leaves two; what an OSD that is DOWN has waited before counts, as it
  * was silent for the heartbeat timeout. A disk or OSD that was away a short while ago and came back is waited for longer, as beginnings that are called off
  * are work for nothing. Times are this leader's own: a new leader waits anew, and a disk that flaps begins anew each time.
@@ -98,10 +101,11 @@ final class MovePlanning {
      * @param losses   what blobs of a group lack
      * @param complete has the move of that slot nothing left to do?
      * @param wanted   moves of good shards that an operator wants
+     * @param removes  removal is not stopped
      * @param now      nanoseconds of a ticker
      */
     List<Command> plan(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted,
-            MoveTargets.Sizes sizes, long now) {
+            MoveTargets.Sizes sizes, boolean removes, long now) {
         see(map, now);
         if (Math.abs(now - placesJudgedAt) > JUDGE_AGAIN.toNanos()) {
             placesJudgedAt = now;
@@ -111,7 +115,7 @@ final class MovePlanning {
         List<Command> commands = new ArrayList<>();
         for (PgRow group : map.pgs()) {
             if (commands.size() < MAX_COMMANDS) {
-                plan(map, group, losses, complete, wanted, targets, now).ifPresent(commands::add);
+                plan(map, group, losses, complete, wanted, targets, removes, now).ifPresent(commands::add);
             }
         }
         if (commands.isEmpty()) {
@@ -173,12 +177,13 @@ final class MovePlanning {
     }
 
     private Optional<Command> plan(ClusterMap map, PgRow group, Function<PgRow, List<GroupLoss>> losses,
-            BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted, MoveTargets targets, long now) {
+            BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted, MoveTargets targets, boolean removes, long now) {
         for (int index = 0; index < group.slots().size(); index++) {
             Slot slot = group.slots().get(index);
             if (slot.previous().isPresent()) {
                 DiskId before = slot.previous().get();
-                if (!Stream.of(before, slot.current()).filter(map::there).flatMap(disk -> map.disk(disk).stream()).allMatch(compared)) {
+                if (!Stream.of(before, slot.current()).filter(map::there).flatMap(disk -> map.disk(disk).stream()).allMatch(compared)
+                        || (!removes && mayHaveTheOnlyCopies(map, before, slot.current()))) {
                     continue;
                 }
                 if (map.there(slot.current()) && complete.test(group, index)) {
@@ -200,6 +205,12 @@ final class MovePlanning {
             }
         }
         return Optional.empty();
+    }
+
+    /** Where neither is there the move has to turn, and nothing is deleted for that. */
+    private static boolean mayHaveTheOnlyCopies(ClusterMap map, DiskId one, DiskId other) {
+        return (map.there(one) || map.there(other))
+                && Stream.of(one, other).allMatch(id -> map.disk(id).filter(disk -> disk.state() != DiskState.FAILED).isPresent());
     }
 
     /** A move that leaves a full disk frees it again: without a look at the room it would go back and forth for ever. */

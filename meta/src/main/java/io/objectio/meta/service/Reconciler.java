@@ -10,7 +10,9 @@ import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.manifest.Manifest;
+import io.objectio.protocol.meta.Extent;
 import io.objectio.protocol.meta.MetaError;
+import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
@@ -44,9 +46,8 @@ final class Reconciler {
         private final Set<String> silent = new HashSet<>();
         private Optional<ShardId> after = Optional.empty();
         /** There once all inventories were gone through. */
-        private Optional<List<List<ForgottenObjects.Found>>> whole = Optional.empty();
+        private Optional<List<List<ForgottenObjects.Item>>> whole = Optional.empty();
         private int taken;
-        private long waiting;
 
         Run(String name) { this.name = name; }
     }
@@ -59,6 +60,7 @@ final class Reconciler {
     private final Adoption adoption;
     private int runs;
     private Run run = new Run("");
+    private volatile boolean ended;
 
     Reconciler(FreshReads reads, StateCache cache, MetaLog metaLog, Rpc rpc) {
         this.reads = reads;
@@ -84,17 +86,24 @@ final class Reconciler {
         return run.whole.isEmpty() ? look(map, request) : take(map, request.dryRun());
     }
 
+    /** Has a run come to its end on this node, if only a dry one? The generation is the same for as long as it lives. */
+    boolean hasEnded() {
+        return ended;
+    }
+
     private AdminResponse.Reconciled look(ClusterMap map, AdminRequest.Reconcile request) {
         Inventories.Page page = inventories.page(map, run.after);
         int placed = strays.mend(map, page, request.dryRun());
         List<Inventories.Blob> forgotten = reads.view(reader -> page.blobs().stream()
                 .filter(blob -> reader.mayBeForgotten(blob.pg(), blob.blob())).toList()).join();
-        run.waiting += reads.view(reader -> page.blobs().stream()
-                .filter(blob -> !reader.blobKnown(blob.pg(), blob.blob()) && reader.isOfOlderSession(blob.blob())).count()).join();
         List<CompletableFuture<Optional<Manifest>>> manifests = forgotten.stream().map(blob -> manifest(map, blob, 0)).toList();
         for (int i = 0; i < forgotten.size(); i++) {
             Inventories.Blob blob = forgotten.get(i);
-            manifests.get(i).join().ifPresent(manifest -> run.found.add(blob, manifest));
+            List<Manifest.Owner> owners = manifests.get(i).join().map(Manifest::owners).orElse(List.of());
+            List<Optional<Extent>> extents = reads.view(reader -> owners.stream().map(owner -> extent(reader, owner)).toList()).join();
+            for (int owner = 0; owner < owners.size(); owner++) {
+                run.found.add(blob, owners.get(owner), extents.get(owner));
+            }
         }
         List<String> left = new ArrayList<>(
                 page.silent().stream().filter(run.silent::add).map(disk -> disk + ": what only it has is not seen").toList());
@@ -106,6 +115,15 @@ final class Reconciler {
         return new AdminResponse.Reconciled(run.name, page.blobs().size(), total(), placed, 0, 0, left);
     }
 
+    /** By its instance: the name in a manifest is the one that it had when it was written. */
+    private static Optional<Extent> extent(MetaReader reader, Manifest.Owner owner) {
+        return reader.answer(
+                new MetaRequest.GetExtents(owner.instance(), owner.partOffset(), owner.partOffset())) instanceof MetaResponse.Extents known
+                        ? known.extents().stream()
+                                .filter(extent -> extent.offset() == owner.partOffset() && extent.length() == owner.length()).findFirst()
+                        : Optional.empty();
+    }
+
     private List<String> notTaken(boolean withUploads) {
         Map<BucketId, String> buckets = reads.view(ObjectNames::buckets).join();
         List<String> left = new ArrayList<>();
@@ -114,9 +132,6 @@ final class Reconciler {
             run.found.uploads().forEach((name, upload) -> left.add(String.format(Locale.ROOT,
                     "%s: an upload of %d parts and %,d bytes, of which nobody knows whether it was completed: --uploads takes such in",
                     Adoption.name(buckets, name), upload.parts(), upload.size())));
-        }
-        if (run.waiting > 0) {
-            left.add(run.waiting + " blobs that their gateways may still be about to commit: ask again in a minute");
         }
         return left;
     }
@@ -142,7 +157,7 @@ final class Reconciler {
     }
 
     private AdminResponse.Reconciled take(ClusterMap map, boolean dryRun) {
-        List<List<ForgottenObjects.Found>> all = run.whole.orElseThrow();
+        List<List<ForgottenObjects.Item>> all = run.whole.orElseThrow();
         Map<BucketId, String> buckets = reads.view(ObjectNames::buckets).join();
         Adoption.Result sum = new Adoption.Result(0, 0, List.of());
         while (run.taken < all.size() && sum.objects() + sum.left().size() < OBJECTS_AT_ONCE && sum.bytes() < BYTES_AT_ONCE) {
@@ -151,6 +166,7 @@ final class Reconciler {
         }
         if (run.taken == all.size()) {
             run = new Run("");
+            ended = true;
         }
         return new AdminResponse.Reconciled(run.name, 0, total(), 0, sum.objects(), sum.bytes(), sum.left());
     }

@@ -5,6 +5,7 @@ import io.objectio.meta.command.Command;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.rpc.Message;
@@ -27,9 +28,12 @@ final class RemovalAdmin {
     private final FreshReads reads;
     private final Heartbeats heartbeats;
     private final OrphanSweep orphans;
+    private final Reconciler reconciler;
     private final Ticker ticker;
 
-    RemovalAdmin(RemovalConfig config, MetaLog metaLog, FreshReads reads, Heartbeats heartbeats, OrphanSweep orphans, Ticker ticker) {
+    RemovalAdmin(RemovalConfig config, MetaLog metaLog, FreshReads reads, Heartbeats heartbeats, OrphanSweep orphans, Reconciler reconciler,
+            Ticker ticker) {
+        this.reconciler = reconciler;
         this.config = config;
         this.metaLog = metaLog;
         this.reads = reads;
@@ -71,6 +75,11 @@ final class RemovalAdmin {
     }
 
     private Message resume() {
+        if (!reconciler.hasEnded() && reads.view(MetaReader::removalStoppedByRecovery).join()) {
+            return new MetaResponse.Failed(MetaError.REMOVAL_STOPPED,
+                    "objects that the recovery has forgotten would be erased, and this leader has not seen anybody"
+                            + " look for them: first objectio-cli meta reconcile (with --dry-run if they are not wanted)");
+        }
         int generation = reads.view(MetaReader::generation).join();
         log.warn("an operator lets removal go on generation={}", generation);
         MutationAnswer answer = metaLog.submit(new Command.ResumeRemoval(generation)).join();

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * Shards of known blobs that are not where the rows say: they were moved or made anew in the part of the log that was lost. The rows are told what the disks
@@ -37,8 +38,8 @@ final class StrayShards {
     /** Blobs of a group that one look-up answers. */
     private static final int LOOK_UP = 1_000;
 
-    /** found: where the shard is, if anywhere. */
-    private record Stray(ShardId shard, DiskId named, Optional<DiskId> found) {}
+    /** named: the disk that lacks it or is gone; empty where the rows have it as MISSING. found: where the shard is, if anywhere. */
+    private record Stray(ShardId shard, Optional<DiskId> named, Optional<DiskId> found) {}
 
     private record Looked(List<Stray> strays, long losses) {}
 
@@ -54,11 +55,12 @@ final class StrayShards {
 
     /** How many there are, and were mended unless this is a dry run. */
     int mend(ClusterMap map, Inventories.Page page, boolean dryRun) {
-        Looked looked = reads.view(reader -> new Looked(strays(reader, page), reader.lossesSeen())).join();
-        List<Stray> sure = looked.strays().stream().filter(stray -> isMissing(map, stray)).toList();
+        Looked looked = reads.view(reader -> new Looked(strays(reader, map, page), reader.lossesSeen())).join();
+        List<Stray> sure = looked.strays().stream()
+                .filter(stray -> stray.named().filter(map::there).map(disk -> lacks(map, disk, stray.shard())).orElse(true)).toList();
         if (!dryRun) {
             Map<DiskId, List<ShardId>> lost = new HashMap<>();
-            sure.forEach(stray -> lost.computeIfAbsent(stray.named(), _ -> new ArrayList<>()).add(stray.shard()));
+            sure.forEach(stray -> stray.named().ifPresent(disk -> lost.computeIfAbsent(disk, _ -> new ArrayList<>()).add(stray.shard())));
             lost.forEach((disk, shards) -> map.disk(disk).ifPresent(row -> lost(row, shards)));
             long losses = reads.view(MetaReader::lossesSeen).join();
             CompletableFuture<?>[] placed = sure.stream().flatMap(stray -> stray.found().flatMap(map::disk)
@@ -78,7 +80,7 @@ final class StrayShards {
 
     private CompletableFuture<?> submit(Mutation mutation) { return metaLog.submit(new Command.Outside(mutation)); }
 
-    private static List<Stray> strays(MetaReader reader, Inventories.Page page) {
+    private static List<Stray> strays(MetaReader reader, ClusterMap map, Inventories.Page page) {
         Map<PgId, Map<BlobId, Inventories.Blob>> groups = new HashMap<>();
         page.blobs().forEach(blob -> groups.computeIfAbsent(blob.pg(), _ -> new HashMap<>()).put(blob.blob(), blob));
         List<Stray> strays = new ArrayList<>();
@@ -88,26 +90,39 @@ final class StrayShards {
                 List<BlobId> some = all.subList(from, Math.min(all.size(), from + LOOK_UP));
                 if (reader.answer(new MetaRequest.GetRepairBlobs(pg, some)) instanceof MetaResponse.RepairBlobs rows) {
                     rows.blobs()
-                            .forEach(row -> strays(rows.group(), row, Objects.requireNonNull(blobs.get(row.row().blob())), page, strays));
+                            .forEach(row -> strays(map, rows.group(), row, Objects.requireNonNull(blobs.get(row.row().blob())), page,
+                                    strays));
                 }
             }
         });
         return strays;
     }
 
-    private static void strays(PgRow group, RepairBlob row, Inventories.Blob there, Inventories.Page page, List<Stray> strays) {
+    private static void strays(ClusterMap map, PgRow group, RepairBlob row, Inventories.Blob there, Inventories.Page page,
+            List<Stray> strays) {
         for (int index = 0; index < group.slots().size(); index++) {
-            int shard = index;
-            List<DiskId> found = there.copies().stream().filter(copy -> copy.index() == shard).map(Inventories.Copy::disk).toList();
-            ObjectNames.place(group, row, index).filter(named -> page.asked().contains(named) && !found.contains(named))
-                    .ifPresent(named -> strays.add(new Stray(there.shard(shard), named, found.stream().findFirst())));
+            ShardId shard = there.shard(index);
+            List<Inventories.Copy> copies = there.copies().stream().filter(copy -> copy.index() == shard.index()).toList();
+            List<DiskId> holders = copies.stream().map(Inventories.Copy::disk).toList();
+            Optional<DiskId> found = copies.stream().filter(copy -> copy.crc() == row.row().shardCrcs().get(shard.index()))
+                    .map(Inventories.Copy::disk).filter(map::there).findFirst();
+            Predicate<DiskId> lacking = disk -> page.asked().contains(disk) && !holders.contains(disk);
+            Optional<DiskId> named = ObjectNames.place(group, row, index);
+            if (named.filter(lacking).isPresent() || (found.isPresent() && named.filter(map::there).isEmpty())) {
+                strays.add(new Stray(shard, named, found));
+            }
+            if (row.row().exceptions().stream().noneMatch(exception -> exception.index() == shard.index())) {
+                // The rows count on the disk that a move is leaving, too.
+                group.slots().get(index).previous().filter(lacking).filter(left -> !named.equals(Optional.of(left)))
+                        .ifPresent(left -> strays.add(new Stray(shard, Optional.of(left), Optional.empty())));
+            }
         }
     }
 
     /** The disk is asked once more: the shard may have come between its list and the rows. */
-    private boolean isMissing(ClusterMap map, Stray stray) {
-        Optional<String> address = map.disk(stray.named()).map(DiskRow::osd).flatMap(map::osd).map(OsdRow::address);
-        return address.isPresent() && rpc.call(address.get(), new OsdRequest.VerifyShards(stray.named(), List.of(stray.shard())), DEADLINE)
+    private boolean lacks(ClusterMap map, DiskId disk, ShardId shard) {
+        Optional<String> address = map.disk(disk).map(DiskRow::osd).flatMap(map::osd).map(OsdRow::address);
+        return address.isPresent() && rpc.call(address.get(), new OsdRequest.VerifyShards(disk, List.of(shard)), DEADLINE)
                 .handle((answer, _) -> answer instanceof OsdResponse.Verified(var checks) && checks.size() == 1
                         && checks.getFirst() instanceof ShardCheck.Missing)
                 .join();

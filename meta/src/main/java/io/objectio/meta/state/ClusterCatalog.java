@@ -46,6 +46,8 @@ final class ClusterCatalog {
     static MutationAnswer beginGeneration(Step step, int before) {
         find(step.rows()).filter(now -> now.generation() == before).ifPresent(now -> {
             ForgottenCatalog.begin(step);
+            // What they wrote last is taken in only once they have ended, and a gateway keeps its session for an hour.
+            SessionCatalog.endGateways(step);
             put(step.rows(), new Identity(now.cluster(), before + 1));
         });
         return new MutationAnswer.Done();

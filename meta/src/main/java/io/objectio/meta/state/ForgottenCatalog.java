@@ -10,10 +10,12 @@ import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.WrittenBlob;
+import io.objectio.protocol.meta.WrittenBody;
 import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.Fields;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * What the disks may know and the metadata does not, since the end of its log was lost: blobs of sessions that were open at the last entry that is left, or
@@ -28,8 +30,16 @@ final class ForgottenCatalog {
 
     /** The generation of this step ends, as commands of it may have been lost. */
     static void begin(Step step) {
-        step.rows().put(Family.STATE, key(step.generation()), RowFields.writer().i64(SessionCatalog.last(step).value())
+        step.rows().put(Family.STATE, key(step.generation()), RowFields.writer().i64(lastKnown(step).value())
                 .list(SessionCatalog.open(step.rows(), MAX_SESSIONS), Fields::putSession).toArray());
+    }
+
+    /** The counter runs on over generations. Where it has not moved in this one, another group may have given out any number. */
+    private static SessionId lastKnown(Step step) {
+        long before = IntStream.range(1, step.generation()).boxed().flatMap(ended -> step.rows().get(Family.STATE, key(ended)).stream())
+                .mapToLong(row -> Fields.getSession(RowFields.reader(row)).counter()).max().orElse(0);
+        SessionId last = SessionCatalog.last(step);
+        return last.counter() == before ? SessionId.of(step.generation(), 0) : last;
     }
 
     /** Not while the session is open: its gateway may be about to commit the blob. */
@@ -49,9 +59,10 @@ final class ForgottenCatalog {
     static MutationAnswer adopt(Step step, AdoptObjects command, SharedCommits.Single single) throws Refusal {
         Refusal.badUnless(RemovalSwitch.stopped(step.rows(), step.generation()).isPresent(),
                 () -> "removal goes on: what only the disks know may be half erased");
+        PlacementCatalog.adoptPgs(step, command.groups());
         return SharedCommits.each(step, command.objects(), (own, mutation) -> {
-            BlobCatalog.createJudged(own,
-                    ShardJudge.judge(own.rows(), ((Mutation.CommitObject) mutation).body().blobs(), ForgottenCatalog::admit));
+            WrittenBody body = mutation instanceof Mutation.MoveExtent move ? move.to() : ((Mutation.CommitObject) mutation).body();
+            BlobCatalog.createJudged(own, ShardJudge.judge(own.rows(), body.blobs(), ForgottenCatalog::admit));
             return single.carryOut(own, mutation);
         });
     }

@@ -129,11 +129,6 @@ public final class MetaReader implements AutoCloseable {
         return BlobCatalog.find(view, pg, blob).map(BlobRecord::length).orElse(0L);
     }
 
-    /** Was its session opened before the last recovery, and is it still open? */
-    public boolean isOfOlderSession(BlobId blob) {
-        return blob.session().generation() < generation() && sessionOpen(blob.session());
-    }
-
     /** Has the blob no row, and may it have been committed in the part of the log that was lost? */
     public boolean mayBeForgotten(PgId pg, BlobId blob) {
         return !blobKnown(pg, blob) && ForgottenCatalog.may(view, pg, blob);
@@ -280,6 +275,11 @@ public final class MetaReader implements AutoCloseable {
     /** Why nothing is removed now, for people; empty where removal goes on. */
     public Optional<String> removalStopped() {
         return RemovalSwitch.stopped(view, generation());
+    }
+
+    /** Is it stopped because the metadata has begun anew? */
+    public boolean removalStoppedByRecovery() {
+        return RemovalSwitch.recovered(view, generation());
     }
 
     /** What is counted, judged by the disks and OSDs as the map has them. */

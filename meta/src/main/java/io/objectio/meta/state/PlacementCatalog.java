@@ -193,14 +193,28 @@ final class PlacementCatalog {
         for (PgRow pg : command.pgs()) {
             PgId next = new PgId(Keys.GROUP, step.generation(), number++);
             Refusal.badUnless(pg.id().equals(next), () -> pg.id() + " is not the next group " + next);
-            for (var slot : pg.slots()) {
-                Refusal.badUnless(disk(step.rows(), slot.current()).isPresent(),
-                        () -> pg.id() + " names the unknown disk " + slot.current());
-            }
-            put(step, Family.PGS, Keys.pg(pg.id()), pg, ClusterCodec::putPg);
+            create(step, pg);
         }
         ClusterCatalog.advance(step.rows(), Counter.PG, command.pgs().size());
         return done(step, !command.pgs().isEmpty());
+    }
+
+    /** Groups that were made in a part of the log that is lost; those that have a row stay as they are. */
+    static void adoptPgs(Step step, List<PgRow> pgs) throws Refusal {
+        for (PgRow pg : pgs) {
+            Refusal.badUnless(pg.id().generation() < step.generation(), () -> pg.id() + " is of no generation that has ended");
+            if (pg(step.rows(), pg.id()).isEmpty()) {
+                create(step, pg);
+                ClusterCatalog.next(step.rows(), Counter.MAP_EPOCH);
+            }
+        }
+    }
+
+    private static void create(Step step, PgRow pg) throws Refusal {
+        for (var slot : pg.slots()) {
+            Refusal.badUnless(disk(step.rows(), slot.current()).isPresent(), () -> pg.id() + " names the unknown disk " + slot.current());
+        }
+        put(step, Family.PGS, Keys.pg(pg.id()), pg, ClusterCodec::putPg);
     }
 
     /**

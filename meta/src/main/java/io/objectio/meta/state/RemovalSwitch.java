@@ -55,6 +55,11 @@ final class RemovalSwitch {
         return reason.isEmpty() ? Optional.empty() : Optional.of(reason);
     }
 
+    /** Has nobody allowed it since the last recovery? */
+    static boolean recovered(Rows rows, int generation) {
+        return rows.get(Family.STATE, KEY).filter(row -> RowFields.reader(row).u16() != generation).isPresent();
+    }
+
     static void require(Step step) throws Refusal {
         Optional<String> reason = stopped(step.rows(), step.generation());
         if (reason.isPresent()) {

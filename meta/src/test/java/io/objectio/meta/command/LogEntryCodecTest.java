@@ -110,9 +110,12 @@ class LogEntryCodecTest {
     void readsWhatItWrote() {
         LogEntry groups = LogEntry.of(LogCommand.of(Instant.ofEpochMilli(9), new Command.CreatePgs(4, List.of(new PgRow(new PgId(0, 1, 4),
                 CodingScheme.RS_4_2, Epoch.of(1, 1), IntStream.range(0, 6).mapToObj(i -> Slot.of(new DiskId(1, i))).toList())))));
-        LogEntry adopted = LogEntry.of(LogCommand.of(Instant.ofEpochMilli(9), new Command.AdoptObjects(List.of(new Mutation.CommitObject(
-                BucketId.of(1, 3), new ObjectKey("k"), new ObjectHead(0, "e", Map.of(), Map.of(), Optional.empty(), "STANDARD", 0),
-                new WrittenBody(new InstanceId(1, 2), List.of(), List.of()), Condition.NONE)))));
+        LogEntry adopted = LogEntry.of(LogCommand.of(Instant.ofEpochMilli(9),
+                new Command.AdoptObjects(((Command.CreatePgs) groups.commands().getFirst().command()).pgs(),
+                        List.of(new Mutation.CommitObject(
+                                BucketId.of(1, 3), new ObjectKey("k"),
+                                new ObjectHead(0, "e", Map.of(), Map.of(), Optional.empty(), "STANDARD", 0),
+                                new WrittenBody(new InstanceId(1, 2), List.of(), List.of()), Condition.NONE)))));
         for (LogEntry entry : List.of(ENTRY, groups, adopted, LogEntry.of(List.of()))) {
             assertThat(LogEntryCodec.decode(LogEntryCodec.encode(entry))).isEqualTo(entry);
         }

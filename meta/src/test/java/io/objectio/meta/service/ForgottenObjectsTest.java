@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
+import io.objectio.common.id.DiskId;
 import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.ObjectKey;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.protocol.manifest.Manifest;
+import io.objectio.protocol.meta.Extent;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the manifests of single blobs make up together. */
@@ -27,13 +30,20 @@ class ForgottenObjectsTest {
     }
 
     private void blob(int number, Manifest.Owner... owners) {
-        objects.add(new Inventories.Blob(new PgId(0, 1, 1), new BlobId(SessionId.of(1, 1), number), List.of()),
-                new Manifest(List.of(owners)));
+        List.of(owners).forEach(owner -> objects.add(onDisks(number, 6), owner, Optional.empty()));
+    }
+
+    private static Inventories.Blob onDisks(int number, int shards) {
+        return new Inventories.Blob(new PgId(0, 1, 1), new BlobId(SessionId.of(1, 1), number),
+                IntStream.range(0, shards).mapToObj(index -> new Inventories.Copy(index, new DiskId(1, index), 10, 0)).toList());
     }
 
     private List<List<String>> whole(boolean withUploads) {
         return objects.whole(withUploads).stream()
-                .map(together -> together.stream().map(found -> found.key().text() + " " + found.size()).sorted().toList()).toList();
+                .map(together -> together.stream().map(
+                        found -> (found instanceof ForgottenObjects.Found object ? object.key().text() : "rewritten") + " " + found.size())
+                        .sorted().toList())
+                .toList();
     }
 
     private List<String> incomplete() { return objects.incomplete().stream().map(name -> name.key().text()).toList(); }
@@ -45,6 +55,22 @@ class ForgottenObjectsTest {
         blob(1, owner("large", 1, 0, 0, 0, 100, 1, -1));
         assertThat(whole(false)).containsExactlyInAnyOrder(List.of("large 150"), List.of("a 10", "b 20"));
         assertThat(incomplete()).isEmpty();
+    }
+
+    @Test
+    void ofBytesThatAreThereTwiceTheBlobWithMoreShardsCounts() {
+        Manifest.Owner twice = owner("a", 1, 0, 0, 0, 10, 1, 10);
+        blob(1, twice);
+        objects.add(onDisks(2, 3), twice, Optional.empty());
+        assertThat(objects.whole(false).getFirst().getFirst().runs()).extracting(ForgottenObjects.Run::blob).containsExactly(onDisks(1, 6));
+    }
+
+    @Test
+    void bytesThatTheRowsKnowComeWithWhatSharesTheirNewBlob() {
+        Inventories.Blob old = onDisks(1, 0);
+        objects.add(onDisks(2, 6), owner("known", 1, 0, 0, 0, 10, 1, 10), Optional.of(new Extent(0, old.pg(), old.blob(), 70, 10)));
+        blob(2, owner("new", 2, 0, 0, 10, 20, 1, 20));
+        assertThat(whole(false)).containsExactly(List.of("new 20", "rewritten 10"));
     }
 
     @Test
@@ -67,7 +93,7 @@ class ForgottenObjectsTest {
         assertThat(objects.uploads()).hasSize(1);
         assertThat(whole(true)).containsExactlyInAnyOrder(List.of("beside 5"), List.of("up 32"));
         assertThat(incomplete()).containsExactly("gap");
-        assertThat(objects.whole(true).stream().flatMap(List::stream).filter(found -> found.parts() == 2).toList()).singleElement()
+        assertThat(objects.whole(true).stream().flatMap(List::stream).filter(found -> found.size() == 32).toList()).singleElement()
                 .satisfies(found -> assertThat(found.runs()).extracting(ForgottenObjects.Run::offset).containsExactly(0L, 12L));
     }
 }

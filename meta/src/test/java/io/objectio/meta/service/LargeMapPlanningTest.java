@@ -51,7 +51,7 @@ class LargeMapPlanningTest {
 
     private List<Command> plan(ClusterMap map, Duration now) {
         return planning.plan(map, _ -> List.of(new GroupLoss(1, 0, 0, 0, 10, 0, true)), (_, _) -> false, Set.of(),
-                new MoveTargets.Sizes(DiskRow::capacityBytes, _ -> 1), now.toNanos());
+                new MoveTargets.Sizes(DiskRow::capacityBytes, _ -> 1), true, now.toNanos());
     }
 
     @Test

@@ -48,7 +48,7 @@ public final class LeaderPlans {
             commands.add(new Command.CreatePgs(reader.nextPgNumber(), groups));
         }
         commands.addAll(moves.plan(map, pg -> reader.losses(map, pg), reader::moveComplete, new LinkedHashSet<>(reader.rebalance().moves()),
-                new MoveTargets.Sizes(freeBytes, reader.slotBytes(map)), ticker.nanos()));
+                new MoveTargets.Sizes(freeBytes, reader.slotBytes(map)), reader.removalStopped().isEmpty(), ticker.nanos()));
         return commands;
     }
 

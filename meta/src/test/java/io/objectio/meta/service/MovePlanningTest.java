@@ -54,6 +54,7 @@ class MovePlanningTest {
     private long free = 1000;
     private int objects = 10;
     private boolean complete;
+    private boolean removes = true;
 
     private static DiskId disk(int number) { return new DiskId(7, number); }
 
@@ -67,7 +68,7 @@ class MovePlanningTest {
         PgRow group = new PgRow(PG, CodingScheme.RS_4_2, EPOCH, slots);
         return planning.plan(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks, List.of(group)),
                 _ -> List.of(new GroupLoss(gone, 0, 0, -1, objects, 0, true)), (_, _) -> complete, wanted,
-                new MoveTargets.Sizes(_ -> free, _ -> 1), seconds * SECOND);
+                new MoveTargets.Sizes(_ -> free, _ -> 1), removes, seconds * SECOND);
     }
 
     @Test
@@ -99,6 +100,20 @@ class MovePlanningTest {
             slots.set(begin.slot(), Slot.of(begin.to()));
         });
         assertThat(plan(1)).isEmpty();
+    }
+
+    @Test
+    @DisplayName("S50: metadata that may have lost its memory heals, and lets no disk delete what may be the only copies")
+    void noMoveEndsOrTurnsWhileRemovalIsStopped() {
+        slots.set(2, Slot.moving(disk(3), disk(7)));
+        removes = false;
+        assertThat(plan(0)).isEmpty();
+        complete = true;
+        assertThat(plan(1)).isEmpty();
+        states.put(3, DiskState.AWAY);
+        assertThat(plan(1)).isEmpty();
+        states.put(3, DiskState.FAILED);
+        assertThat(plan(2)).singleElement().isInstanceOf(Command.EndMove.class);
     }
 
     @Test

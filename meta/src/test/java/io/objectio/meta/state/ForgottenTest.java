@@ -17,6 +17,7 @@ import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.WrittenBlob;
 import io.objectio.protocol.meta.WrittenBody;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Objects whose commits were lost with the end of the log are taken in again from what the disks know; nothing else is. */
@@ -29,10 +30,7 @@ class ForgottenTest {
         return may;
     }
 
-    private void loseTheEndOfTheLog(SessionId open) {
-        driver.lead(new Command.BeginGeneration(1));
-        driver.lead(new Command.EndSession(open));
-    }
+    private void loseTheEndOfTheLog() { driver.lead(new Command.BeginGeneration(1)); }
 
     private CommitObject object(String key, WrittenBlob blob, long offset, long length, Condition condition) {
         return new CommitObject(bucket, new io.objectio.common.id.ObjectKey(key), StateDriver.head(length, key),
@@ -46,9 +44,7 @@ class ForgottenTest {
         BlobId uncommitted = driver.nextBlob();
         assertThat(mayBeForgotten(uncommitted)).as("nothing was lost").isFalse();
         driver.lead(new Command.BeginGeneration(1));
-        assertThat(mayBeForgotten(uncommitted)).as("its gateway may be about to commit it").isFalse();
-        driver.lead(new Command.EndSession(driver.session()));
-        assertThat(mayBeForgotten(uncommitted)).isTrue();
+        assertThat(mayBeForgotten(uncommitted)).as("at once, though its gateway runs on").isTrue();
         assertThat(mayBeForgotten(ofAnEndedSession)).isFalse();
         assertThat(mayBeForgotten(new BlobId(driver.session().next(), 7))).as("a session that nothing is known of").isTrue();
         assertThat(mayBeForgotten(new BlobId(SessionId.of(2, 9), 7))).as("written since").isFalse();
@@ -60,9 +56,9 @@ class ForgottenTest {
         WrittenBlob shared = blob(driver.nextBlob(), 40);
         List<CommitObject> objects = List.of(object("a", shared, 0, 10, Condition.NONE),
                 object("b", shared, 10, 10, new Condition(List.of(), List.of("*"))), object("c", shared, 20, 20, Condition.NONE));
-        loseTheEndOfTheLog(driver.session());
+        loseTheEndOfTheLog();
 
-        MutationAnswer answer = driver.lead(new Command.AdoptObjects(objects));
+        MutationAnswer answer = driver.lead(new Command.AdoptObjects(List.of(), List.copyOf(objects)));
 
         assertThat(answer).isInstanceOfSatisfying(MutationAnswer.Each.class, each -> {
             assertThat(each.answers().get(0)).isInstanceOf(MutationAnswer.Committed.class);
@@ -77,9 +73,17 @@ class ForgottenTest {
     @Test
     void onceRemovalGoesOnNothingIsTakenIn() {
         CommitObject object = object("a", blob(driver.nextBlob(), 40), 0, 40, Condition.NONE);
-        loseTheEndOfTheLog(driver.session());
+        loseTheEndOfTheLog();
         driver.lead(new Command.ResumeRemoval(2));
-        assertThat(driver.lead(new Command.AdoptObjects(List.of(object)))).isInstanceOf(MutationAnswer.Refused.class);
+        assertThat(driver.lead(new Command.AdoptObjects(List.of(), List.of(object)))).isInstanceOf(MutationAnswer.Refused.class);
         assertThat(driver.lookup(bucket, "a")).isNotInstanceOf(MetaResponse.ObjectFound.class);
+    }
+
+    @Test
+    void anySessionOfAGenerationThatWasNeverSeenHereMayBeForgotten() {
+        driver.renewSession();
+        IntStream.rangeClosed(1, 3).forEach(ended -> driver.lead(new Command.BeginGeneration(ended)));
+        assertThat(mayBeForgotten(new BlobId(SessionId.of(2, 1), 7))).isTrue();
+        assertThat(mayBeForgotten(new BlobId(SessionId.of(3, 1), 7))).isTrue();
     }
 }

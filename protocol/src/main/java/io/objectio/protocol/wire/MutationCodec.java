@@ -330,7 +330,7 @@ public final class MutationCodec {
         return (CommitObject) readBody(COMMIT_OBJECT, in);
     }
 
-    private static Mutation.OfBody readOwner(FieldReader in) {
+    public static Mutation.OfBody readOwner(FieldReader in) {
         int type = in.u16();
         // looked at before it is read, as commands in commands could go on for ever
         if (type != COMMIT_SHARED && readBody(type, in) instanceof Mutation.OfBody owner) {
