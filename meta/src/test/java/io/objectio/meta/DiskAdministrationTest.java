@@ -74,8 +74,7 @@ class DiskAdministrationTest {
         resources.add(node);
         meta = node.address();
         resources.add(fixture.network.serve("osd1", (request, _) -> {
-            ControlDisk order = (ControlDisk) request;
-            if (!order.dryRun()) {
+            if (request instanceof ControlDisk order && !order.dryRun()) {
                 orders.add(order);
             }
             return CompletableFuture.completedFuture(answer);
@@ -175,6 +174,17 @@ class DiskAdministrationTest {
 
         assertThat(fail("disk2", false, true).done()).isTrue();
         assertThat(map().disk(new DiskId(1, 2)).orElseThrow().state()).isEqualTo(DiskState.FAILED);
+    }
+
+    @Test
+    @DisplayName("An OSD that was stopped a moment ago, and is still UP, does not count as there when the next is to be stopped")
+    void asksWhoIsThere() throws Exception {
+        AdminRequest check = new AdminRequest.CheckStop("osd1");
+        assertThat(((AdminResponse.StopCheck) fixture.ask(meta, check)).effects()).noneMatch(effect -> effect.contains("does not answer"));
+        resources.removeLast().close();
+
+        assertThat(((AdminResponse.StopCheck) fixture.ask(meta, check)).effects())
+                .contains("osd1 does not answer, and is counted as stopped");
     }
 
     @Test

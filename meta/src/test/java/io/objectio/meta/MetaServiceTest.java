@@ -88,6 +88,7 @@ class MetaServiceTest {
             assertThat(osd(node).state()).isEqualTo(OsdState.UP);
             assertThat(osd(node).objects()).contains(14L);
             await("it goes down", () -> osd(node).state() == OsdState.DOWN);
+            assertThat(osd(node).objects()).as("nobody knows").isEmpty();
             Message seen = fixture.ask(node.address(), new MetaRequest.Heartbeat(OSD, List.of(disk(1), disk(2))));
             assertThat(((MetaResponse.HeartbeatSeen) seen).known()).isTrue();
             await("it comes back", () -> {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,21 @@ class NoSpareDiskTest {
 
             store.submit(new Mutation.DiskChanged(disk, Incarnation.of(1, 1), DiskState.HEALTHY, "a test"));
             assertThat(store.lease("rm1", List.of(), List.of()).tasks()).hasSize(1);
+        }
+    }
+
+    @Test
+    @DisplayName("R23: objects on a lost disk that no other can replace are listed as waiting")
+    void slotsWithoutADiskAreListed(@TempDir Path directory) throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            store.putObject(store.createBucket(1, "photos"), "a", 2);
+            store.submit(
+                    new Mutation.DiskChanged(store.group().slots().get(1).current(), Incarnation.of(1, 1), DiskState.FAILED, "a test"));
+
+            assertThat(((AdminResponse.RepairsAre) store.ask(new AdminRequest.ListRepairs(Optional.empty(), "", 10))).repairs())
+                    .containsExactly(
+                            new AdminResponse.Repair(AdminResponse.RepairState.WAITING, "move", store.group().id(), Optional.empty(), 1, 1,
+                                    Optional.empty(), "slot 2 waits for its disk, or for another that can take it"));
         }
     }
 }

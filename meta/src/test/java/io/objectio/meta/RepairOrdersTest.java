@@ -87,7 +87,7 @@ class RepairOrdersTest {
     @DisplayName("S67: object repair goes on under a lower limit, and answers at a pause")
     void repairOfAnObjectOutlastsALowerLimit(boolean pause) throws Exception {
         store.putObject(store.createBucket(1, "photos"), "a", 2);
-        var answer = new FutureTask<>(() -> store.ask(new AdminRequest.RepairObject("photos", "a", Optional.empty())));
+        var answer = new FutureTask<>(() -> store.refusal(new AdminRequest.RepairObject("photos", "a", Optional.empty())));
         Thread.startVirtualThread(answer);
         RepairTask.Check first = store.awaitTask("rm1", RepairTask.Check.class);
         store.ask(new AdminRequest.RepairControl(pause ? RepairAction.PAUSE : RepairAction.THROTTLE, 1));
@@ -95,7 +95,23 @@ class RepairOrdersTest {
             var mended = shard((RepairTask.Check) again, 0, List.of(1, 2, 3, 4), "");
             store.lease("rm1", List.of(), List.of(new RepairReport.Ended(again.lease(), true, "", List.of(mended))));
         }
-        assertThat(((AdminResponse.ObjectRepaired) answer.get()).shards().getFirst().problem()).isEqualTo(pause ? RECALLED : "");
+        if (pause) {
+            assertThat(((MetaResponse.Failed) answer.get()).message()).contains("when repair was paused");
+        } else {
+            assertThat(((AdminResponse.ObjectRepaired) answer.get()).shards().getFirst().problem()).isEmpty();
+        }
+    }
+
+    @Test
+    @DisplayName("S67: an object that the repair manager did not get to look at is not called lost")
+    void repairOfAnObjectThatWasGivenUpSaysNothingOfIt() throws Exception {
+        store.putObject(store.createBucket(1, "photos"), "a", 2);
+        var answer = new FutureTask<>(() -> store.refusal(new AdminRequest.RepairObject("photos", "a", Optional.empty())));
+        Thread.startVirtualThread(answer);
+        RepairTask.Check task = store.awaitTask("rm1", RepairTask.Check.class);
+        store.lease("rm1", List.of(), List.of(new RepairReport.Ended(task.lease(), false, "meta did not answer", List.of())));
+        assertThat(answer.get()).isInstanceOfSatisfying(MetaResponse.Failed.class,
+                failed -> assertThat(failed.error()).isEqualTo(MetaError.INDETERMINATE));
     }
 
     private List<RepairTask> recall(RepairTask task, RepairReport.Shard... shards) throws Exception {

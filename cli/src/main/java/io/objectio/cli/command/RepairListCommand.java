@@ -37,6 +37,12 @@ final class RepairListCommand extends ReadCommand {
             more = !page.after().isEmpty() && !page.after().equals(after);
             after = page.after();
         }
-        return new RepairListView(repairs, more);
+        return new RepairListView(repairs, more, more && state == null && anyUnrepairable(meta));
+    }
+
+    /** They come last in the list. */
+    private static boolean anyUnrepairable(MetaLink meta) throws CliFailure {
+        return !meta.ask(new AdminRequest.ListRepairs(Optional.of(AdminResponse.RepairState.UNREPAIRABLE), "", 1),
+                AdminResponse.RepairsAre.class).repairs().isEmpty();
     }
 }

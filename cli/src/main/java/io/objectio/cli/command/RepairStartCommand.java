@@ -39,8 +39,14 @@ final class RepairStartCommand implements Callable<Integer> {
         if ((bucket == null) == (osd == null) || (disk != null && osd == null)) {
             throw new CliFailure(ErrorCode.USAGE, "repair start takes --bucket BUCKET, or --osd OSD, or --osd OSD --disk DISK");
         }
-        return session.show(new RepairStartedView(
-                session.ask(meta -> meta.ask(new AdminRequest.StartRepair(scope(meta)), AdminResponse.RepairStarted.class))));
+        return session.show(session.ask(this::start));
+    }
+
+    private RepairStartedView start(MetaLink meta) throws CliFailure {
+        AdminRequest.StartRepair order = new AdminRequest.StartRepair(scope(meta));
+        AdminResponse.RepairStatus before = meta.ask(new AdminRequest.GetRepairStatus(), AdminResponse.RepairStatus.class);
+        return new RepairStartedView(meta.ask(order, AdminResponse.RepairStarted.class),
+                before.paused() || before.workers() == 0 ? Optional.of(before.reason()) : Optional.empty());
     }
 
     private RepairScope scope(MetaLink meta) throws CliFailure {

@@ -92,7 +92,8 @@ public record ClusterStatusView(AdminResponse.ClusterStatus status) implements V
             }
         }
         parts.add(Units.count(status.lost()) + " lost");
-        return String.join(", ", parts);
+        long counted = status.missing().stream().mapToLong(Long::longValue).sum() + status.lost();
+        return String.join(", ", parts) + (counted > status.objects() ? " (each part counts)" : "");
     }
 
     @Override
@@ -114,7 +115,7 @@ public record ClusterStatusView(AdminResponse.ClusterStatus status) implements V
 
     @Override
     public ExitCode exitCode() {
-        if (status.lost() > 0) {
+        if (status.lost() > 0 || status.alarms().wrongBlobs() > 0) {
             return ExitCode.DATA_AT_RISK;
         }
         return Problem.of(status).isEmpty() ? ExitCode.OK : ExitCode.NOT_HEALTHY;

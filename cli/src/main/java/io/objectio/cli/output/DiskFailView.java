@@ -20,11 +20,14 @@ public record DiskFailView(AdminResponse.DiskFailPlan plan) implements View {
                             + (losing() == 0
                                     ? "no more shards are missing than before."
                                     : Units.count(losing()) + " objects have lost a shard."),
-                    "What it held is rebuilt on other disks. See: objectio-cli repair status --watch");
+                    plan.lostAfter() > 0
+                            ? Units.counted(plan.lostAfter(), "object")
+                                    + " cannot be read without it or another disk: leave it in. See: objectio-cli repair lost"
+                            : "What it held is rebuilt as far as other disks can take it. See: objectio-cli repair status --watch");
         }
         Map<String, String> values = new LinkedHashMap<>();
-        values.put("Disk", disk.path() + " of " + disk.osd().name() + ", " + disk.state() + ", " + Units.count(disk.objects()) + " shards, "
-                + Units.bytes(disk.usedBytes()));
+        values.put("Disk", disk.path() + " of " + disk.osd().name() + ", " + disk.state()
+                + (disk.objects().isPresent() ? ", " + Units.count(disk.objects()) + " shards, " + Units.bytes(disk.usedBytes()) : ""));
         values.put("Now", Redundancy.text(plan.before(), plan.lostBefore()));
         values.put("After it", Redundancy.text(plan.after(), plan.lostAfter()));
         values.put("Objects", Units.count(losing()) + " lose a shard, " + Units.count(lastSpare()) + " of them their last spare"

@@ -33,6 +33,7 @@ record Problem(boolean urgent, String what, String next) {
         lost(status).ifPresent(problems::add);
         writes(status).ifPresent(problems::add);
         metadata(status.meta(), isStandalone(status), problems);
+        alarms(status, problems);
         status.osds().stream().filter(osd -> osd.state() == OsdState.DOWN).map(osd -> down(osd, status)).forEach(problems::add);
         status.disks().stream().filter(disk -> isUp(status, disk)).flatMap(disk -> disk(disk, status).stream()).forEach(problems::add);
         missing(status).ifPresent(problems::add);
@@ -56,6 +57,24 @@ record Problem(boolean urgent, String what, String next) {
                 "objectio-cli gc status; unless it is a clock, and where verify --full finds nothing wrong: objectio-cli gc resume")));
         problems.sort(Comparator.comparing(problem -> !problem.urgent()));
         return problems;
+    }
+
+    private static void alarms(ClusterStatus status, List<Problem> problems) {
+        AdminResponse.Alarms alarms = status.alarms();
+        if (alarms.noGateway()) {
+            problems.add(new Problem(true, "No gateway is in touch with the metadata: no client is served.",
+                    isStandalone(status) ? "look at the store's log" : "start one (systemctl start objectio-gateway), or look at its log"));
+        }
+        if (alarms.wrongBlobs() > 0) {
+            problems.add(new Problem(true, "A scrub has found " + Units.counted(alarms.wrongBlobs(), "blob")
+                    + " to be other than what was written, which no repair can mend.",
+                    "objectio-cli scrub status; the OSDs' logs name them, keep those"));
+        }
+        alarms.silent().forEach(
+                osd -> problems.add(new Problem(false, osd + " has fallen silent, and is soon DOWN; its shards still count as there.",
+                        "stop nothing else; see whether it runs (systemctl status objectio-osd@" + osd + ")")));
+        alarms.orphans().ifPresent(why -> problems
+                .add(new Problem(false, "Shards that nobody owns keep their space: " + why + ".", "objectio-cli gc status")));
     }
 
     private static boolean isUp(ClusterStatus status, Disk disk) {

@@ -6,8 +6,8 @@ import io.objectio.protocol.admin.AdminResponse.RepairState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code repair list}: a row for each thing to repair. more: there are further ones than were asked for. */
-public record RepairListView(List<Repair> repairs, boolean more) implements View {
+/** {@code repair list}: a row for each thing to repair. more: there are further ones than were asked for; unrepairableBehind: and such among them. */
+public record RepairListView(List<Repair> repairs, boolean more, boolean unrepairableBehind) implements View {
     public RepairListView { repairs = List.copyOf(repairs); }
 
     @Override
@@ -34,7 +34,9 @@ public record RepairListView(List<Repair> repairs, boolean more) implements View
         }
         List<String> lines = new ArrayList<>(table.lines(colour));
         if (more) {
-            lines.add("... and more: --limit 0 shows all");
+            lines.add(unrepairableBehind
+                    ? "... and more, of which some cannot be repaired: --state unrepairable"
+                    : "... and more: --limit 0 shows all");
         }
         return lines;
     }
@@ -59,6 +61,8 @@ public record RepairListView(List<Repair> repairs, boolean more) implements View
 
     @Override
     public ExitCode exitCode() {
-        return repairs.stream().anyMatch(repair -> repair.state() == RepairState.UNREPAIRABLE) ? ExitCode.DATA_AT_RISK : ExitCode.OK;
+        return unrepairableBehind || repairs.stream().anyMatch(repair -> repair.state() == RepairState.UNREPAIRABLE)
+                ? ExitCode.DATA_AT_RISK
+                : ExitCode.OK;
     }
 }

@@ -51,7 +51,7 @@ class ClusterStatusTest {
         }
         return new AdminResponse.ClusterStatus("0123", osds, disks, new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5, members), 16,
                 16,
-                0, 3, 1234, 45_200_000_000L, missing, lost, repairPaused, removalStopped, false, 0, 0, Map.of());
+                0, 3, 1234, 45_200_000_000L, missing, lost, repairPaused, removalStopped, false, 0, 0, Map.of(), AdminResponse.Alarms.NONE);
     }
 
     private static List<AdminResponse.Osd> allUp() {
@@ -82,7 +82,7 @@ class ClusterStatusTest {
                 Groups:     16 placement groups, 16 writable, 0 degraded
                 Metadata:   led by meta1, 3 of 3 members healthy
                 Stored:     1,234 objects in 3 buckets, 45.2GB
-                Redundancy: 1,500 full, 0 short of 1, 0 short of 2, 0 lost
+                Redundancy: 1,500 full, 0 short of 1, 0 short of 2, 0 lost (each part counts)
                 """);
         assertThat(status(cluster(allUp(), eightDisks(DiskState.DRAINING), true, List.of(1500L, 0L, 0L), 0)))
                 .as("a disk that is emptied on purpose is no problem").isZero();
@@ -175,7 +175,7 @@ class ClusterStatusTest {
     private int statusOfWellNodes(long lacking, boolean noRepairManager, int crowdedGroups, long exposed) {
         AdminResponse.ClusterStatus well = cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, lacking, 0L), 0);
         return status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), well.meta(), 16, 16, 0, 3, 1234, 1000,
-                well.missing(), 0, false, Optional.empty(), noRepairManager, crowdedGroups, exposed, Map.of()));
+                well.missing(), 0, false, Optional.empty(), noRepairManager, crowdedGroups, exposed, Map.of(), AdminResponse.Alarms.NONE));
     }
 
     private int statusWithADisk(long used, long free) {
@@ -185,7 +185,7 @@ class ClusterStatusTest {
                         DiskState.HEALTHY, Optional.of(used * GB / 8), Optional.of(1000 * GB), disk.objects(), 0, "", disk.pace()))
                 .toList();
         return status(new AdminResponse.ClusterStatus("0123", well.osds(), disks, well.meta(), 16, 16, 0, 3, 1234, 1000, well.missing(), 0,
-                false, Optional.empty(), false, 0, 0, Map.of(disks.getFirst().id(), free * GB)));
+                false, Optional.empty(), false, 0, 0, Map.of(disks.getFirst().id(), free * GB), AdminResponse.Alarms.NONE));
     }
 
     @Test
@@ -204,6 +204,22 @@ class ClusterStatusTest {
 
         statusOfWellNodes(5, true, 0, 0);
         assertThat(console.out).contains("they are rebuilt once a repair manager runs");
+    }
+
+    private int statusWith(AdminResponse.Alarms alarms) {
+        AdminResponse.ClusterStatus well = cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 0);
+        return status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), well.meta(), 16, 16, 0, 3, 1234, 1000,
+                well.missing(), 0, false, Optional.empty(), false, 0, 0, Map.of(), alarms));
+    }
+
+    @Test
+    void isNotGreenWhereAnotherCommandWouldWarn() {
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(), true, 0, Optional.empty()))).isEqualTo(8);
+        assertThat(console.out).contains("RED", "No gateway");
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 2, Optional.empty()))).isEqualTo(9);
+        assertThat(console.out).contains("RED", "A scrub has found 2 blobs");
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd2")), false, 0, Optional.of("too many")))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "osd2 has fallen silent", "keep their space: too many.");
     }
 
     @Test
@@ -245,6 +261,6 @@ class ClusterStatusTest {
 
     private void statusWith(AdminResponse.MetaStatus meta) {
         status(new AdminResponse.ClusterStatus("0123", allUp(), eightDisks(DiskState.HEALTHY), meta, 16, 16, 0, 3, 1234, 1000,
-                List.of(1500L, 0L, 0L), 0, false, Optional.empty(), false, 0, 0, Map.of()));
+                List.of(1500L, 0L, 0L), 0, false, Optional.empty(), false, 0, 0, Map.of(), AdminResponse.Alarms.NONE));
     }
 }

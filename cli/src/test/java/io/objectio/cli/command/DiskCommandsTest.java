@@ -80,7 +80,7 @@ class DiskCommandsTest {
         assertThat(console.out).isEqualTo("""
                 DISK FAIL: done
                 /dev/vdc of osd1 is FAILED; 12,545 objects have lost a shard.
-                What it held is rebuilt on other disks. See: objectio-cli repair status --watch
+                What it held is rebuilt as far as other disks can take it. See: objectio-cli repair status --watch
                 """);
     }
 

@@ -118,6 +118,27 @@ class RepairCommandsTest {
     }
 
     @Test
+    void aListThatIsCutShortHidesNoLoss() {
+        console.store
+                .answer(new AdminRequest.ListRepairs(Optional.empty(), "", 1),
+                        new AdminResponse.RepairsAre(List.of(repair(RepairState.ACTIVE, 0)), "1"))
+                .answer(new AdminRequest.ListRepairs(Optional.of(RepairState.UNREPAIRABLE), "", 1),
+                        new AdminResponse.RepairsAre(List.of(repair(RepairState.UNREPAIRABLE, -1)), ""));
+        assertThat(console.ask("repair", "list", "--limit", "1")).isEqualTo(9);
+        assertThat(console.out).contains("some cannot be repaired");
+    }
+
+    @Test
+    void aPassThatNobodyReadsSaysSo() {
+        console.store.answer(new AdminRequest.GetRepairStatus(),
+                new RepairStatus(true, 0, 0, 0, 0, Optional.empty(), "paused", List.of(1L, 0L, 0L), 0, 0, 0, 0, 0, 1, 0, 0, List.of(),
+                        List.of()))
+                .answer(new AdminRequest.StartRepair(new RepairScope.OfOsd(OSD)), new AdminResponse.RepairStarted(4, "osd7"));
+        assertThat(console.ask("repair", "start", "--osd", "osd7")).isZero();
+        assertThat(console.out).isEqualTo("Started pass 4 over osd7\nIt waits: paused\n");
+    }
+
+    @Test
     @DisplayName("repair list --state unrepairable: what cannot be mended is named; exit 9")
     void repairListOfTheUnrepairable() {
         console.store.answer(new AdminRequest.ListRepairs(Optional.of(RepairState.UNREPAIRABLE), "", 100),
@@ -178,6 +199,7 @@ class RepairCommandsTest {
     @Test
     @DisplayName("S31: repair start --bucket critical-data; also --osd, and one disk of it")
     void startsPasses() {
+        console.store.answer(new AdminRequest.GetRepairStatus(), status(0, 0, 0, Optional.empty(), "nothing to repair", 0));
         console.store.answer(new AdminRequest.StartRepair(new RepairScope.OfBucket("critical-data")),
                 new AdminResponse.RepairStarted(3, "bucket critical-data"))
                 .answer(new AdminRequest.StartRepair(new RepairScope.OfOsd(OSD)), new AdminResponse.RepairStarted(4, "osd7"))

@@ -36,6 +36,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Answers the CLI. Each request runs on a virtual thread and reads like straight code; a follower passes it on to the leader. */
 final class AdminService implements AutoCloseable {
@@ -46,6 +47,7 @@ final class AdminService implements AutoCloseable {
     private final StateCache cache;
     private final RepairDesk desk;
     private final Heartbeats heartbeats;
+    private final OrphanSweep orphans;
     private final Ticker ticker;
     private final RandomSource random;
     private final Rpc rpc;
@@ -69,6 +71,7 @@ final class AdminService implements AutoCloseable {
         this.cache = cache;
         this.desk = desk;
         this.heartbeats = heartbeats;
+        this.orphans = orphans;
         this.ticker = around.ticker();
         this.random = around.random();
         this.rpc = around.rpc();
@@ -77,7 +80,7 @@ final class AdminService implements AutoCloseable {
         this.removalAdmin = new RemovalAdmin(config.removal(), metaLog, reads, heartbeats, orphans, reconciler, ticker);
         this.diskAdministration = new DiskAdministration(metaLog, reads, cache, desk, around.rpc(), around.scheduler(), this::disk);
         this.scrubAdmin = new ScrubAdmin(reads, cache, around.rpc());
-        this.repairAdmin = new RepairAdmin(reads, cache, metaLog, desk, new ObjectNames(reads, cache, around.rpc()));
+        this.repairAdmin = new RepairAdmin(reads, cache, metaLog, desk, new ObjectNames(reads, cache, around.rpc()), this::noRepairManager);
         this.layout = new LayoutAdmin(metaLog, reads, cache, heartbeats, diskAdministration,
                 new TopologyAdmin(metaLog, cache, desk, GroupStatus.SILENT_MILLIS), repairAdmin::status, this::disk, around.diskNeeded());
     }
@@ -122,7 +125,10 @@ final class AdminService implements AutoCloseable {
             case AdminRequest.ListOsds _ -> reads.view(reader -> new AdminResponse.OsdsAre(osds(cache.map(reader)))).join();
             case AdminRequest.ListDisks(var osd) -> reads.view(reader -> listDisks(reader, osd)).join();
             case AdminRequest.GetMetaStatus _ -> groupReport.own();
-            case AdminRequest.GetClusterStatus _ -> reads.view(this::clusterStatus).join();
+            case AdminRequest.GetClusterStatus _ -> {
+                long wrongBlobs = scrubAdmin.wrongBlobs();
+                yield reads.view(reader -> clusterStatus(reader, wrongBlobs)).join();
+            }
             case AdminRequest.VerifyObject(var bucket, var key, var from) -> verifier.object(bucket, key, from);
             case AdminRequest.VerifyFull(var cursor) -> verifier.page(cursor);
             case AdminRequest.Reconcile asked -> reconciler.next(asked);
@@ -149,9 +155,16 @@ final class AdminService implements AutoCloseable {
     private AdminResponse.Osd osd(ClusterMap map, OsdRow osd, Map<DiskId, DiskReport> reports, long now) {
         List<DiskRow> disks = map.disks().stream().filter(disk -> disk.osd().equals(osd.id()) && Superseded.by(map, disk).isEmpty())
                 .toList();
-        List<DiskReport> known = disks.stream().flatMap(disk -> Optional.ofNullable(reports.get(disk.id())).stream()).toList();
+        List<DiskReport> known = disks.stream()
+                .flatMap(disk -> Optional.ofNullable(reports.get(disk.id())).filter(report -> counts(map, disk, report)).stream()).toList();
         Optional<Long> objects = known.isEmpty() ? Optional.empty() : Optional.of(known.stream().mapToLong(DiskReport::shards).sum());
         return new AdminResponse.Osd(osd.id(), osd.address(), osd.state(), disks.size(), objects, heartbeats.lastSeenMillis(osd.id(), now));
+    }
+
+    /** Does the report say what is on the disk? Of one that is gone or closed nobody knows. */
+    private static boolean counts(ClusterMap map, DiskRow disk, DiskReport report) {
+        return Stream.of(ShownDisks.state(map, disk), report.state())
+                .noneMatch(state -> state == DiskState.AWAY || state == DiskState.FAILED);
     }
 
     private Message listDisks(MetaReader reader, Optional<OsdId> only) {
@@ -175,14 +188,15 @@ final class AdminService implements AutoCloseable {
                     Optional.empty(), 0, "OSD is DOWN", DiskPace.UNKNOWN);
         }
         Optional<DiskReport> report = Optional.ofNullable(heartbeats.reports().get(row.id()));
+        Optional<DiskReport> contents = report.filter(one -> counts(cache.map(reader), row, one));
         String reported = report.map(DiskReport::errorText).orElse("");
         return new AdminResponse.Disk(row.id(), row.osd(), report.map(DiskReport::path).orElse(row.path()), row.state(),
-                report.map(DiskReport::usedBytes), Optional.of(report.map(DiskReport::capacityBytes).orElse(row.capacityBytes())),
-                report.map(DiskReport::shards), report.map(DiskReport::errors).orElse(0L),
+                contents.map(DiskReport::usedBytes), Optional.of(report.map(DiskReport::capacityBytes).orElse(row.capacityBytes())),
+                contents.map(DiskReport::shards), report.map(DiskReport::errors).orElse(0L),
                 reader.failedByOperator(row) ? "failed by operator" : reported, report.map(DiskReport::pace).orElse(DiskPace.UNKNOWN));
     }
 
-    private Message clusterStatus(MetaReader reader) {
+    private Message clusterStatus(MetaReader reader, long wrongBlobs) {
         ClusterMap map = cache.map(reader);
         Counts counts = desk.health(reader, map);
         long writable = map.pgs().stream().filter(pg -> map.writability(pg) == Writability.WRITABLE).count();
@@ -191,11 +205,16 @@ final class AdminService implements AutoCloseable {
                 (int) writable,
                 (int) degraded, counts.buckets(), counts.objects(), counts.bytes(), counts.missing(), counts.lost(),
                 reader.repairSettings().paused(), reader.removalStopped().or(metaLog::clocksDiffer),
-                heartbeats.ledForATimeout(ticker.nanos()) && desk.workers() == 0,
+                noRepairManager(),
                 RebalancePlanner.crowdedGroups(map, reader.slotBytes(map)), reader.spread(map).exposedObjects(),
                 heartbeats.reportsNow(ticker.nanos()).stream().filter(DiskReport::knowsItsSpace)
-                        .collect(Collectors.toMap(DiskReport::disk, DiskReport::freeBytes, Math::min)));
+                        .collect(Collectors.toMap(DiskReport::disk, DiskReport::freeBytes, Math::min)),
+                new AdminResponse.Alarms(heartbeats.overdue(map.osds(), ticker.nanos()),
+                        heartbeats.ledForATimeout(ticker.nanos()) && TopologyAdmin.gateways(reader).isEmpty(), wrongBlobs,
+                        orphans.alarm()));
     }
+
+    private boolean noRepairManager() { return heartbeats.ledForATimeout(ticker.nanos()) && desk.workers() == 0; }
 
     private Message listUsers(MetaReader reader) {
         return new AdminResponse.UsersAre(cache.accounts(reader).accounts().stream()

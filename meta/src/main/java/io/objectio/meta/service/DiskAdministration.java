@@ -256,6 +256,8 @@ final class DiskAdministration {
 
     // ---- common
 
+    RollCall rollCall() { return RollCall.take(reads.view(cache::map).join(), rpc); }
+
     OsdResponse.DiskControlled order(Optional<OsdRow> osd, OsdRequest order) {
         String address = osd.map(OsdRow::address).orElse("");
         try {

@@ -65,6 +65,13 @@ final class Heartbeats {
         return Optional.ofNullable(heard.get(osd)).map(one -> (now - one.atNanos()) / 1_000_000);
     }
 
+    /** Those that are UP, and half way to DOWN. */
+    synchronized List<OsdId> overdue(List<OsdRow> rows, long now) {
+        return rows.stream().filter(row -> leads && row.state() == OsdState.UP).map(OsdRow::id)
+                .filter(osd -> now - Optional.ofNullable(heard.get(osd)).map(Heard::atNanos).orElse(leadingSince) > timeout.toNanos() / 2)
+                .toList();
+    }
+
     /** In words, with the timeout that it is judged by. */
     String lastHeard(OsdId osd, long now) {
         return lastSeenMillis(osd, now).map(millis -> String.format(Locale.ROOT, "heard of %.1f s ago", millis / 1000.0))

@@ -78,7 +78,10 @@ final class LayoutAdmin {
             case AdminRequest.GetDrains _ -> reads.view(this::drains).join();
             case AdminRequest.RemoveDisks(var osd, var disk, var dryRun) -> remove(osd, disk, dryRun);
             case AdminRequest.GetTopology _ -> reads.view(topology::topology).join();
-            case AdminRequest.CheckStop(var target) -> reads.view(reader -> topology.check(reader, target)).join();
+            case AdminRequest.CheckStop(var target) -> {
+                RollCall roll = orders.rollCall();
+                yield reads.view(reader -> topology.check(reader, target, roll)).join();
+            }
             case AdminRequest.ControlRebalance control -> rebalance.answer(control);
         };
     }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Passes that operators started: how far each is, ahead of the state's row, which follows every few seconds. A slice of which nothing could be looked at is taken
  * again, after longer and longer waits; after {@value #MAX_TRIES} tries the pass goes on without it and says so. In the leader's memory: a new leader goes on from
- * the state's row, and does not know what was not read before it. One thread at a time.
+ * the state's row, which therefore stays before the first blob that was not read. One thread at a time.
  */
 final class PassesUnderWay {
     private static final Logger log = LoggerFactory.getLogger(PassesUnderWay.class);
@@ -111,7 +111,8 @@ final class PassesUnderWay {
     Optional<RepairSettings> toKeep(RepairSettings settings, long now) {
         progress.keySet().removeIf(number -> settings.passes().stream().noneMatch(pass -> pass.number() == number));
         List<Seen> seen = settings.passes().stream().map(this::seen).toList();
-        List<Pass> left = seen.stream().filter(one -> !one.done()).map(Seen::pass).toList();
+        List<Pass> left = settings.passes().stream().filter(stored -> !seen(stored).done())
+                .map(stored -> seen(stored).unread() > 0 ? stored : seen(stored).pass()).toList();
         if (left.equals(settings.passes()) || now - keptAt < KEEP_NANOS) {
             return Optional.empty();
         }

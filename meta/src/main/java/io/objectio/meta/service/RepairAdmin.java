@@ -30,11 +30,13 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Repair as operators see it: its figures, its list, and what they tell it to do. Blocking: for virtual threads. */
 final class RepairAdmin {
-    private static final Duration OBJECT_WITHIN = Duration.ofMinutes(2);
+    /** Less than a follower waits for the leader. */
+    private static final Duration OBJECT_WITHIN = Duration.ofSeconds(110);
     private static final int TRIES = 5;
 
     private final FreshReads reads;
@@ -42,8 +44,10 @@ final class RepairAdmin {
     private final MetaLog metaLog;
     private final RepairDesk desk;
     private final RepairList list;
+    private final BooleanSupplier noManager;
 
-    RepairAdmin(FreshReads reads, StateCache cache, MetaLog metaLog, RepairDesk desk, ObjectNames names) {
+    RepairAdmin(FreshReads reads, StateCache cache, MetaLog metaLog, RepairDesk desk, ObjectNames names, BooleanSupplier noManager) {
+        this.noManager = noManager;
         this.list = new RepairList(reads, cache, desk, names);
         this.reads = reads;
         this.cache = cache;
@@ -173,6 +177,10 @@ final class RepairAdmin {
             return new MetaResponse.Failed(MetaError.REPAIR_PAUSED,
                     "repair is paused, nothing was looked at; `objectio-cli repair resume` first");
         }
+        if (noManager.getAsBoolean()) {
+            return new MetaResponse.Failed(MetaError.REPAIR_PAUSED,
+                    "no repair manager is in touch with the metadata leader, nothing was looked at; start one first");
+        }
         return switch (reads.view(reader -> ObjectSlice.of(reader, cache.map(reader), bucket, key, from)).join()) {
             case ObjectSlice.Refused(var answer) -> answer;
             case ObjectSlice.Blobs slice -> repair(bucket, key, slice);
@@ -185,13 +193,24 @@ final class RepairAdmin {
         try {
             shards = desk.check(blobs).get(OBJECT_WITHIN.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException | CancellationException | ExecutionException e) {
-            return new MetaResponse.Failed(MetaError.NO_QUORUM,
-                    "no repair manager has done it within " + OBJECT_WITHIN.toSeconds() + " s; `objectio-cli repair status` says why");
+            return unfinished(
+                    e instanceof TimeoutException ? "within " + OBJECT_WITHIN.toSeconds() + " s" : "before the metadata leader changed");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new MetaResponse.Failed(MetaError.NO_QUORUM, "this metadata node stops");
         }
-        return repaired(bucket, key, found, shards);
+        if (shards.stream().anyMatch(shard -> shard.problem().equals(RepairReport.Ended.RECALLED))) {
+            return unfinished("when repair was paused");
+        }
+        return shards.stream().map(RepairReport.Shard::blob).distinct().count() < blobs.stream().map(CheckedBlob::blob).distinct().count()
+                ? unfinished("before giving up")
+                : repaired(bucket, key, found, shards);
+    }
+
+    /** Says nothing of the object: shards that nobody has looked at are not bad ones. */
+    private static Message unfinished(String when) {
+        return new MetaResponse.Failed(MetaError.INDETERMINATE,
+                "no repair manager had looked at all of it " + when + "; try again, `objectio-cli repair status` says what holds it up");
     }
 
     private Message repaired(String bucket, String key, ObjectSlice.Blobs found, List<RepairReport.Shard> shards) {

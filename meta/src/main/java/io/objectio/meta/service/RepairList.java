@@ -8,6 +8,7 @@ import io.objectio.common.id.BlobId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.state.DamagedBlob;
+import io.objectio.meta.state.GroupLoss;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.Repair;
@@ -17,11 +18,13 @@ import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.Message;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * {@code repair list}, in pages: what the desk has to do, damaged shards that cannot be made again, then the blobs that have too few shards, read from the rows. The
@@ -60,6 +63,7 @@ final class RepairList {
         List<DamagedBlob> damaged = reader.damagedBlobs(map);
         if (only.filter(RepairState.UNREPAIRABLE::equals).isEmpty()) {
             view.candidates().forEach(candidate -> all.add(repair(reader, map, with(damaged, candidate), view)));
+            all.addAll(withoutADisk(reader, map));
             all.addAll(checks(reader, map, view));
         }
         all.addAll(damaged(damaged, map));
@@ -80,6 +84,26 @@ final class RepairList {
         AdminResponse.RepairsAre lost = lost(reader, Optional.empty(), limit - page.size());
         page.addAll(lost.repairs());
         return new AdminResponse.RepairsAre(page, lost.after());
+    }
+
+    /** A row for each group that lacks shards of slots which do not move: there is no task for these yet. */
+    private static List<Repair> withoutADisk(MetaReader reader, ClusterMap map) {
+        List<Repair> waiting = new ArrayList<>();
+        for (PgRow pg : map.pgs()) {
+            List<String> slots = IntStream.range(0, pg.slots().size()).filter(index -> !map.there(pg.slots().get(index).current()))
+                    .mapToObj(index -> Integer.toString(index + 1)).toList();
+            int m = pg.scheme().m();
+            List<GroupLoss> losses = slots.isEmpty() || RepairOrder.moving(pg)
+                    ? List.of()
+                    : reader.losses(map, pg).stream()
+                            .filter(loss -> loss.gone() > 0 && loss.gone() <= m && loss.pairs() > 0 && !loss.exceptions()).toList();
+            losses.stream().mapToInt(GroupLoss::gone).max()
+                    .ifPresent(gone -> waiting.add(new Repair(RepairState.WAITING, "move", pg.id(), Optional.empty(),
+                            losses.stream().mapToLong(GroupLoss::pairs).sum(), m - gone, Optional.empty(),
+                            "slot " + String.join(", ", slots) + " waits for its disk, or for another that can take it")));
+        }
+        waiting.sort(Comparator.comparingInt(Repair::spares));
+        return waiting;
     }
 
     /** A row for each group with open findings. */

@@ -24,6 +24,7 @@ final class ScrubAdmin {
     private static final Logger log = LoggerFactory.getLogger(ScrubAdmin.class);
     /** An OSD that is there answers in milliseconds; one that is not must not hold up the others' figures. */
     private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final Duration GLANCE = Duration.ofMillis(500);
 
     private final FreshReads reads;
     private final StateCache cache;
@@ -56,6 +57,15 @@ final class ScrubAdmin {
         }
         List<CompletableFuture<DiskScrub>> asked = disks.stream().map(disk -> ask(map, disk, request.order())).toList();
         return new ScrubsAre(asked.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Blobs that are not what was committed, as far as the disks say so at once. */
+    long wrongBlobs() {
+        ClusterMap map = reads.view(cache::map).join();
+        DiskCalls quick = new DiskCalls(calls.rpc(), GLANCE);
+        List<CompletableFuture<Message>> asked = map.disks().stream()
+                .map(disk -> quick.ask(map, new ControlScrub(disk.id(), ScrubOrder.STATUS))).toList();
+        return asked.stream().mapToLong(answer -> answer.join() instanceof OsdResponse.ScrubIs(var status) ? status.blobsWrong() : 0).sum();
     }
 
     private CompletableFuture<DiskScrub> ask(ClusterMap map, DiskRow disk, ScrubOrder order) {

@@ -11,6 +11,7 @@ import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.RpcPeer;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says where disks stand and what the cluster can do without. Any thread. */
 final class TopologyAdmin {
@@ -40,21 +41,30 @@ final class TopologyAdmin {
         return new AdminResponse.Survival(check.spares(), check.levels(), check.obstacle());
     }
 
-    Message check(MetaReader reader, String target) {
-        ClusterMap map = cache.map(reader);
-        Set<String> gateways = reader.openSessions().stream().filter(session -> session.role() == RpcPeer.Role.GATEWAY)
+    /** Those that have a session. */
+    static Set<String> gateways(MetaReader reader) {
+        return reader.openSessions().stream().filter(session -> session.role() == RpcPeer.Role.GATEWAY)
                 .map(MetaReader.OpenSession::owner).collect(Collectors.toSet());
+    }
+
+    Message check(MetaReader reader, String target, RollCall roll) {
+        ClusterMap map = cache.map(reader).withDisks(roll::judged);
+        Set<String> gateways = gateways(reader);
         var members = metaLog.member().status().members();
         var findings = desk.openFindings();
         return new StopAdvisor(map, members, gateways, judged -> reader.health(judged, findings), memberSilentMillis).check(target)
-                .<Message>map(check -> check)
+                .<Message>map(check -> withSilent(check, roll))
                 .orElseGet(() -> new MetaResponse.Failed(MetaError.NO_SUCH_OSD, "nothing here is called '" + target + "'. OSDs: "
                         + names(map.osds().stream().map(osd -> osd.id().name())) + "; hosts: "
                         + names(map.disks().stream().map(disk -> disk.domain().host())) + "; metadata nodes: "
                         + names(members.stream().map(member -> member.node())) + "; gateways: " + names(gateways.stream())));
     }
 
-    private static String names(java.util.stream.Stream<String> names) {
-        return names.distinct().sorted().collect(Collectors.joining(", "));
+    private static AdminResponse.StopCheck withSilent(AdminResponse.StopCheck check, RollCall roll) {
+        Stream<String> silent = roll.silent().stream().sorted().map(osd -> osd + " does not answer, and is counted as stopped");
+        return new AdminResponse.StopCheck(check.target(), check.parts(), check.ok(),
+                Stream.concat(silent, check.effects().stream()).toList());
     }
+
+    private static String names(Stream<String> names) { return names.distinct().sorted().collect(Collectors.joining(", ")); }
 }

@@ -67,13 +67,27 @@ public sealed interface AdminResponse extends Message {
     record ClusterStatus(String cluster, List<Osd> osds, List<Disk> disks, MetaStatus meta, int placementGroups, int writableGroups,
             int degradedGroups, long buckets, long objects, long bytes, List<Long> missing, long lost, boolean repairPaused,
             Optional<String> removalStopped, boolean noRepairManager, int crowdedGroups, long exposed,
-            Map<DiskId, Long> freeBytes) implements AdminResponse {
+            Map<DiskId, Long> freeBytes, Alarms alarms) implements AdminResponse {
         public ClusterStatus {
             freeBytes = Map.copyOf(freeBytes);
             osds = List.copyOf(osds);
             disks = List.copyOf(disks);
             missing = List.copyOf(missing);
         }
+    }
+
+    /**
+     * What is amiss beside disks and shards.
+     *
+     * @param silent     OSDs that are UP and have not been heard of for half the time after which they are DOWN
+     * @param noGateway  none has a session, and they have had the time to find this leader
+     * @param wrongBlobs that a scrub found to be other than they were committed, on the disks that answered
+     * @param orphans    why shards that nobody owns are not removed
+     */
+    record Alarms(List<OsdId> silent, boolean noGateway, long wrongBlobs, Optional<String> orphans) {
+        public static final Alarms NONE = new Alarms(List.of(), false, 0, Optional.empty());
+
+        public Alarms { silent = List.copyOf(silent); }
     }
 
     /** One entry for each shard of each blob of a slice of the object, in order of blob, then index. next: empty at its end. */

@@ -35,6 +35,6 @@ public enum MetaError {
     REMOVAL_STOPPED,
     /** An operator gave the disk up; only disk-init and disk-add bring it back. */
     DISK_GIVEN_UP,
-    /** An operator paused repair, and this would need it. Nothing was done. */
+    /** Repair is paused or has no manager, and this would need it. Nothing was done. */
     REPAIR_PAUSED
 }

@@ -351,6 +351,9 @@ final class AdminCodecs {
                 .i32(status.crowdedGroups()).i64(status.exposed());
         // In the order of the disks.
         status.disks().forEach(disk -> out.optional(Optional.ofNullable(status.freeBytes().get(disk.id())), Fields::putLong));
+        AdminResponse.Alarms alarms = status.alarms();
+        out.list(alarms.silent(), Fields::putOsd).bool(alarms.noGateway()).i64(alarms.wrongBlobs()).optional(alarms.orphans(),
+                FieldWriter::text);
     }
 
     private static ClusterStatus getCluster(FieldReader in) {
@@ -368,7 +371,8 @@ final class AdminCodecs {
         long lost = in.i64();
         boolean repairPaused = in.bool();
         return new ClusterStatus(cluster, osds, disks, meta, placementGroups, writableGroups, degradedGroups, buckets, objects, bytes,
-                missing, lost, repairPaused, in.optional(FieldReader::text), in.bool(), in.i32(), in.i64(), getFree(in, disks));
+                missing, lost, repairPaused, in.optional(FieldReader::text), in.bool(), in.i32(), in.i64(), getFree(in, disks),
+                new AdminResponse.Alarms(in.list(Fields::getOsd), in.bool(), in.i64(), in.optional(FieldReader::text)));
     }
 
     private static Map<DiskId, Long> getFree(FieldReader in, List<Disk> disks) {

@@ -146,7 +146,7 @@ final class MessageTypes {
     static final int OSDS_ARE = 0x0601;
     static final int DISKS_ARE = 0x0602;
     static final int META_STATUS = 0x060c;
-    static final int CLUSTER_STATUS = 0x060f;
+    static final int CLUSTER_STATUS = 0x0610;
     static final int OBJECT_VERIFIED = 0x060a;
     static final int VERIFIED_PAGE = 0x0606;
     static final int RECONCILED = 0x0609;
