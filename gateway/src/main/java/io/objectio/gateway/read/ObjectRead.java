@@ -9,8 +9,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One GET in flight on its caller's thread: stripes are read ahead of the client, the more the longer they have to be waited for. What is there at once is not
@@ -18,7 +16,6 @@ import org.slf4j.LoggerFactory;
  * for it. For one that has paused nothing is held but what is on its way to it.
  */
 final class ObjectRead {
-    private static final Logger log = LoggerFactory.getLogger(ObjectRead.class);
     /** A client that has no room for more in this time does not keep up; at full speed it takes a few milliseconds. */
     private static final Duration KEEPS_UP = Duration.ofMillis(200);
     /** And one that has none in this time, too, has paused. What it has not taken is read again when it goes on. */
@@ -157,23 +154,27 @@ final class ObjectRead {
         }
     }
 
-    /** A stripe that could not be read is tried once more by a fresh map: its shards may have moved. Damaged ones then give their good parts. */
+    /** A stripe that could not be read is tried once more by a fresh map and row: its shards may have moved. */
     private List<ReadCell> takeOrTryAgain(StripeRead read) throws ReadUnavailableException, InterruptedException {
+        try {
+            return takeOrSalvage(read);
+        } catch (ReadUnavailableException e) {
+            StripeRead.Job job = jobs.locateAnew(read.job());
+            StripeRead again = new StripeRead(parts, job, ShardSources.of(parts.meta().map(), job.blob()));
+            again.start(true);
+            return takeOrSalvage(again);
+        }
+    }
+
+    /** Where too few shards are good, damaged ones give their good parts. */
+    private List<ReadCell> takeOrSalvage(StripeRead read) throws ReadUnavailableException, InterruptedException {
         try {
             return read.take();
         } catch (ReadUnavailableException e) {
-            try {
-                parts.meta().refreshMap(parts.limits().cellDeadline());
-            } catch (MetaUnavailableException unavailable) {
-                log.info("map not refreshed after a failed read blob={} cause=\"{}\"", read.job().blob().blob(), unavailable.getMessage());
+            if (!read.metDamage()) {
+                throw e;
             }
-            List<List<StripeReadMachine.Source>> sources = ShardSources.of(parts.meta().map(), read.job().blob());
-            if (read.metDamage()) {
-                return StripeSalvage.read(parts, read.job(), sources);
-            }
-            StripeRead again = new StripeRead(parts, read.job(), sources);
-            again.start(true);
-            return again.take();
+            return StripeSalvage.read(parts, read.job(), ShardSources.of(parts.meta().map(), read.job().blob()));
         }
     }
 }

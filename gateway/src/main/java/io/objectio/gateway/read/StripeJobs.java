@@ -90,6 +90,30 @@ final class StripeJobs {
     /** It is the next one again. */
     void putBack(StripeRead.Job job) { cut.push(job); }
 
+    /**
+     * The same stripe by a fresh map and the row that its blob has now, which the stripes after it get too: a stand-in gives its shard up as soon as that is at home. As
+     * it was if meta does not answer.
+     */
+    StripeRead.Job locateAnew(StripeRead.Job job) throws ReadUnavailableException, InterruptedException {
+        BlobId blob = job.blob().blob();
+        try {
+            meta.refreshMap(deadline);
+            if (meta.ask(new MetaRequest.GetRepairBlobs(job.blob().pg(), List.of(blob)), deadline) instanceof MetaResponse.RepairBlobs found
+                    && !found.blobs().isEmpty()) {
+                MetaResponse.BlobRow row = found.blobs().getFirst().row();
+                PgRow _ = group(row);
+                blobs.replace(blob, row);
+                List<StripeRead.Job> later = cut.stream().map(one -> one.blob().blob().equals(blob) ? one.by(row) : one).toList();
+                cut.clear();
+                cut.addAll(later);
+                return job.by(row);
+            }
+        } catch (MetaUnavailableException e) {
+            log.info("shards not looked up after a failed read blob={} cause=\"{}\"", blob, e.getMessage());
+        }
+        return job;
+    }
+
     private Extent extentAt(long offset) throws ReadUnavailableException, MetaUnavailableException, InterruptedException {
         while (true) {
             Extent extent = extents.peek();

@@ -2,6 +2,7 @@ package io.objectio.gateway.read;
 
 import io.objectio.codec.CodecException;
 import io.objectio.codec.ErasureCodec;
+import io.objectio.codec.layout.ShardRange;
 import io.objectio.codec.layout.StripeLayout;
 import io.objectio.common.buffer.CountedPayload;
 import io.objectio.common.buffer.Payload;
@@ -36,9 +37,16 @@ final class StripeRead {
         /** Plain bytes that it gives. */
         int bytes() { return wanted.values().stream().mapToInt(CellRange::length).sum(); }
 
-        /** Memory that OSDs and this process may hold for it between them: k cells, as any of the wanted ones may have to be computed. */
+        /** Memory that OSDs and this process may hold for it between them: whole granules of k cells, as any of the wanted ones may have to be computed. */
         long memory() {
-            return (long) layout.k() * ReadBuffers.held(wanted.values().stream().mapToInt(CellRange::to).max().orElse(0));
+            int end = wanted.values().stream().mapToInt(CellRange::to).max().orElse(0);
+            return (long) layout.k()
+                    * ReadBuffers.held((int) layout.widenToGranules(new ShardRange(layout.cellOffset(stripe), end)).length());
+        }
+
+        /** The same, where that row of its blob has the shards. */
+        Job by(MetaResponse.BlobRow row) {
+            return new Job(row, layout, stripe, wanted, wholeBlob);
         }
 
         /** What is left of it from this cell on, once its bytes have been counted in the plain CRC. */

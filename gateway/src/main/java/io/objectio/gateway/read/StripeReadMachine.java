@@ -233,14 +233,12 @@ final class StripeReadMachine {
     private void readWindow(List<Integer> missing, long now, List<ReadAction> out) {
         List<Integer> covering = new ArrayList<>();
         int coming = 0;
-        int late = 0;
         for (int i = 0; i < shards.size(); i++) {
             Shard shard = shards.get(i);
             if (shard.has(window)) {
                 covering.add(i);
-            } else if (shard.inFlight && shard.asked.covers(window)) {
-                coming += shard.late ? 0 : 1;
-                late += shard.late ? 1 : 0;
+            } else if (shard.inFlight && !shard.late && shard.asked.covers(window)) {
+                coming++;
             }
         }
         int k = layout.k();
@@ -249,20 +247,17 @@ final class StripeReadMachine {
             out.add(new ReadAction.Finish(missing, covering.subList(0, k)));
             return;
         }
-        List<Integer> candidates = candidates();
-        for (int index : candidates) {
-            boolean lastResort = shards.get(index).onlyLastResort();
-            int enough = covering.size() + coming + (lastResort ? late : 0);
-            if (enough >= k) {
+        for (int index : candidates()) {
+            if (covering.size() + coming >= k) {
                 break;
             }
             CellRange have = shards.get(index).have;
             fetch(index, have.length() == 0 ? window : window.hull(have), now, out);
             coming++;
         }
-        if (covering.size() + coming + late < k && shards.stream().noneMatch(shard -> shard.inFlight)) {
+        if (shards.stream().noneMatch(shard -> shard.inFlight)) {
             over = true;
-            out.add(new ReadAction.GiveUp("only " + (covering.size() + coming) + " of the " + k + " shards that stripe " + stripe
+            out.add(new ReadAction.GiveUp("only " + covering.size() + " of the " + k + " shards that stripe " + stripe
                     + " needs can be read"));
         }
     }

@@ -50,6 +50,15 @@ class DamagedInPartsTest {
     }
 
     @Test
+    void needsNoWordFromTheMetadata() throws Exception {
+        path.meta.refresh(_ -> {
+            throw new AssertionError("it may be away for as long as a client waits");
+        });
+
+        assertThat(path.get(found, 0, bytes.length - 1)).isEqualTo(bytes);
+    }
+
+    @Test
     @DisplayName("R9: a granule that three shards lack breaks the read")
     void tooFewOfOneGranuleAreNot() {
         flip(5, 2);

@@ -123,6 +123,17 @@ class StripeReadMachineTest {
     }
 
     @Test
+    @DisplayName("R9: a disk that hangs does not keep those that are said to be away from being asked")
+    void aLateShardIsNoReasonToSpareTheLastResorts() {
+        StripeReadMachine machine = machine(ALL, Set.of(0, 3), true);
+        out.addAll(machine.start(0));
+        List.copyOf(fetches()).stream().filter(fetch -> fetch.index() != 5)
+                .forEach(fetch -> out.addAll(machine.answered(fetch.index(), fetch.sending(), CellAnswer.INTACT, 0)));
+
+        assertThat(machine.tick(machine.nextWake())).filteredOn(ReadAction.Fetch.class::isInstance).hasSize(1);
+    }
+
+    @Test
     @DisplayName("S20: a read that may not be hedged goes on without a disk as soon as its OSD is known to be silent")
     void aSuspectedDiskIsDoneWithoutWhateverTheBudget() {
         health.hedge = Duration.ofMillis(50).toNanos();
