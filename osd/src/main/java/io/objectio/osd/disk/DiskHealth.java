@@ -90,6 +90,12 @@ public final class DiskHealth {
         report(DiskEvent.READ_ERROR, String.valueOf(failure.getMessage()));
     }
 
+    /** As {@link #readFailed}. True if the disk works and only these bytes are lost: as with other damage, a repair may write them again here. */
+    public boolean isBadSector(DiskIoException failure) {
+        readFailed(failure);
+        return failure.kind() == DiskIoException.Kind.FAILED && present.getAsBoolean() && !condition.failed();
+    }
+
     /**
      * A failed write, sync, truncate or rename: out of space or the end of the disk's writes, by the kind of the failure. A path that leads
      * nowhere because the whole directory is gone is neither: the disk is away, and nothing is unknown of the bytes it has.

@@ -202,7 +202,7 @@ final class SourceReads {
 
     private void refused(Place place, Reason reason, String message) {
         sources.out(place, reason == Reason.CORRUPT ? Kind.CORRUPT : reason == Reason.ABSENT ? Kind.ABSENT : Kind.UNREACHABLE, message);
-        // A bad sector is told by the state that its disk is in.
+        // A bad sector of a disk that has failed is told by that state.
         if (reason == Reason.CORRUPT || reason == Reason.DISK_FAILED || reason == Reason.DISK_FULL) {
             sources.goodInParts(place);
         }

@@ -74,7 +74,7 @@ final class ShardReader {
         this.present = present;
         this.cached = cached;
         this.ahead = new ReadAhead(io);
-        this.whole = new WholeShardCheck(parts, present);
+        this.whole = new WholeShardCheck(parts);
         this.pieces = new PiecesRead(maxCachedHeads);
         this.heads = new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1;
@@ -195,9 +195,17 @@ final class ShardReader {
             return Optional.of(new ShardRead.OutOfRange(shard, shardLength));
         }
         int wanted = wanted(entry, offset, length);
-        return entry.kind() == IndexEntry.Kind.SHARD
-                ? readSmall(shard, entry, (int) offset, wanted, background)
-                : readLarge(shard, entry, offset, wanted, background);
+        try {
+            return entry.kind() == IndexEntry.Kind.SHARD
+                    ? readSmall(shard, entry, (int) offset, wanted, background)
+                    : readLarge(shard, entry, offset, wanted, background);
+        } catch (DiskIoException e) {
+            // Readers report damage and read around it; a disk that is unavailable they would only shun.
+            if (!health.isBadSector(e)) {
+                throw e;
+            }
+            return Optional.of(corruptRead(shard, entry, "cannot be read: " + e.getMessage()));
+        }
     }
 
     /** Whole granules, as each has one CRC. */

@@ -12,7 +12,6 @@ import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.segment.SegmentReader;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 
 /**
@@ -32,16 +31,14 @@ final class WholeShardCheck {
     private final SegmentReader segments;
     private final DiskHealth health;
     private final ErrorLog errors;
-    private final BooleanSupplier present;
     private final BufferPool checks = new BufferPool("checks of shards", BUFFER_BYTES, CHECKS_AT_ONCE);
 
-    WholeShardCheck(StoreParts parts, BooleanSupplier present) {
+    WholeShardCheck(StoreParts parts) {
         this.io = parts.io();
         this.layout = parts.layout();
         this.segments = parts.log().reader();
         this.health = parts.health();
         this.errors = parts.errors();
-        this.present = present;
     }
 
     /** Present or Corrupt, or Busy for want of memory; empty if the place is gone. */
@@ -53,11 +50,9 @@ final class WholeShardCheck {
         try {
             return read(shard, entry, buffer.get());
         } catch (DiskIoException e) {
-            health.readFailed(e);
-            if (e.kind() != DiskIoException.Kind.FAILED || !present.getAsBoolean() || health.condition().failed()) {
+            if (!health.isBadSector(e)) {
                 throw e;
             }
-            // The disk works, and these bytes are lost: as with other damage, a repair may set them aside and write them again here.
             return Optional.of(errors.corrupt(shard, entry, 0, "cannot be read: " + e.getMessage()));
         } finally {
             checks.give(buffer.get());

@@ -334,7 +334,7 @@ class StoreModelTest {
         }
         disk.failOn(FaultyDisk.Call.READ, path -> path.startsWith(ROOT.resolve("log")), 0, DiskIoException.Kind.FAILED, false);
         for (int i = 0; i < 5; i++) {
-            assertThat(get(store.read(Shards.id(1), 0, 100))).isInstanceOf(ShardRead.Unavailable.class);
+            assertThat(get(store.read(Shards.id(1), 0, 100))).isInstanceOf(ShardRead.Corrupt.class);
             assertThat(store.stats().state()).isEqualTo(DiskState.SUSPECT);
         }
         disk.noFault();
@@ -343,12 +343,14 @@ class StoreModelTest {
         ((ShardRead.Intact) good).bytes().release();
         disk.failOn(FaultyDisk.Call.READ, path -> path.startsWith(ROOT.resolve("log")), 0, DiskIoException.Kind.FAILED, false);
         for (long number = 2; number <= 20; number++) {
-            assertThat(get(store.read(Shards.id(number), 0, 100))).isInstanceOf(ShardRead.Unavailable.class);
+            ShardRead read = get(store.read(Shards.id(number), 0, 100));
+            assertThat(read)
+                    .isInstanceOf(store.stats().state() == DiskState.FAILED ? ShardRead.Unavailable.class : ShardRead.Corrupt.class);
         }
         assertThat(store.stats().state()).isEqualTo(DiskState.FAILED);
         assertThat(get(store.verify(Shards.id(1)))).as("it is the disk now, and not the shard")
                 .isInstanceOf(ShardVerification.Unavailable.class);
-        assertThat(store.stats().errorCount()).isEqualTo(5 + 19 + 1);
+        assertThat(store.stats().errorCount()).as("a damaged shard counts once").isEqualTo(1 + 19 + 1);
         disk.noFault();
         assertThat(get(store.put(Shards.put(Shards.id(21), Shards.bytes(21, 50))))).isInstanceOf(WriteResult.Unavailable.class);
         ShardRead source = get(store.read(Shards.id(1), 0, 100));

@@ -37,6 +37,20 @@ class WholeShardCheckTest extends FaultyStoreFixture {
     }
 
     @Test
+    @DisplayName("R9: a client's read calls a bad sector damage too, so that it is reported, and the other granules are given")
+    void aBadSectorIsDamageToAClient() throws Exception {
+        try (DiskStore store = open()) {
+            write(store, LARGE);
+            Path directory = layout.largeDirectory(Shards.id(1));
+
+            disk.spoil(directory.resolve(disk.names(directory).getFirst()), 5);
+
+            assertThat(get(store.read(Shards.id(1), 0, CELL))).isInstanceOf(ShardRead.Corrupt.class);
+            release(store.read(Shards.id(1), CELL, CELL));
+        }
+    }
+
+    @Test
     void findsRotInALargeFileBeneathTheCache() throws Exception {
         try (DiskStore store = open()) {
             write(store, LARGE);
