@@ -121,6 +121,10 @@ class_archive() { # $1: name of the program; prints a flag on each line
 run_java() { # $1: name of the program, then more flags, its main class and its arguments; this process becomes it
     program=$1
     shift
+    # Java tells a full disk from a broken one only by the text of the error, which must not be translated.
+    [ -z "${LC_ALL:-}" ] || export LC_CTYPE="$LC_ALL"
+    unset LC_ALL
+    export LC_MESSAGES=C
     IFS='
 ' # of all white space only this divides flags: the path of this folder may have blanks
     # shellcheck disable=SC2046

@@ -27,10 +27,7 @@ public final class DiskProbe {
         }
         try (Arena arena = Arena.ofConfined()) {
             ByteBuffer written = arena.allocate(BYTES, PAGE_BYTES).asByteBuffer();
-            try (DiskFile file = io.open(path, DiskIo.Mode.CREATE_NEW)) {
-                file.write(filled(written.duplicate()), 0);
-                file.sync();
-            }
+            write(path, filled(written.duplicate()));
             ByteBuffer read = arena.allocate(BYTES, PAGE_BYTES).asByteBuffer();
             try (DiskFile file = io.open(path, DiskIo.Mode.READ_DIRECT)) {
                 if (file.read(read, 0) < BYTES || !read.flip().equals(written)) {
@@ -40,6 +37,20 @@ public final class DiskProbe {
         }
         io.unlink(path);
         io.syncDirectory(root);
+    }
+
+    private void write(Path path, ByteBuffer bytes) throws DiskIoException {
+        DiskFile file = io.open(path, DiskIo.Mode.CREATE_NEW);
+        try (file) {
+            file.write(bytes, 0);
+            file.sync();
+        } catch (DiskIoException e) {
+            if (e.kind() == DiskIoException.Kind.NO_SPACE) {
+                // Deletions need what it has taken.
+                io.unlink(path);
+            }
+            throw e;
+        }
     }
 
     /** With other bytes than the last time, which no file system can compress. They need not be secret, and a full disk is asked each second. */

@@ -35,13 +35,25 @@ public final class SyncProbe {
         this.ticker = ticker;
     }
 
-    /** For logs in this folder. */
+    /** For logs in this folder. Without space to measure it is the plain way: a full disk has to open. */
     public SyncMethod choose(Path folder) throws DiskIoException {
-        Path path = folder.resolve(FILE);
+        try {
+            return probe(folder.resolve(FILE));
+        } catch (DiskIoException e) {
+            if (e.kind() != DiskIoException.Kind.NO_SPACE) {
+                throw e;
+            }
+            log.warn("log syncs not measured path={} cause=\"{}\"", folder, e.getMessage());
+            return SyncMethod.FDATASYNC;
+        }
+    }
+
+    private SyncMethod probe(Path path) throws DiskIoException {
         if (io.identify(path).isPresent()) {
             io.unlink(path);
         }
-        try (DiskFile file = io.open(path, DiskIo.Mode.CREATE_NEW)) {
+        DiskFile file = io.open(path, DiskIo.Mode.CREATE_NEW);
+        try (file) {
             SyncMethod known = found.get(file.identity().device());
             return known != null ? known : measure(path, file);
         } finally {

@@ -15,7 +15,9 @@ public final class IndexException extends Exception {
     /** Whether it only lacked space: nothing is broken, and it works again some seconds after there is some. */
     public boolean noSpace() {
         return getCause() instanceof RocksDBException failure && failure.getStatus() != null
-                && failure.getStatus().getSubCode() == Status.SubCode.NoSpace;
+        // RocksDB has no code for a quota.
+                && (failure.getStatus().getSubCode() == Status.SubCode.NoSpace
+                        || String.valueOf(failure.getMessage()).contains("quota exceeded"));
     }
 
     /** Whether its files do not match their checksums: that stays until it is made anew. */

@@ -144,7 +144,6 @@ public final class LogWriter implements AutoCloseable {
             if (first.isEmpty() && (!markDue || queue.isClosed())) {
                 return;
             }
-            group.clear();
             if (broken.isPresent()) {
                 refuse(first, broken.get());
                 return;
@@ -191,19 +190,22 @@ public final class LogWriter implements AutoCloseable {
     }
 
     private void collect(Optional<Waiting> first) throws IndexException {
+        // Taken before anything can fail, so that it gets an answer.
+        first.ifPresent(taken::add);
+        group.clear();
         Optional<Waiting> next = first;
         while (next.isPresent()) {
-            Waiting waiting = next.get();
-            if (!group.takes(waiting.entry(), config)) {
-                queue.putBack(waiting);
-                return;
-            }
-            taken.add(waiting);
-            if (!group.knows(waiting.entry().shard())) {
+            LogEntry entry = next.get().entry();
+            if (!group.knows(entry.shard())) {
                 group.lookUp(queue.shardsAhead());
             }
-            decided.add(group.decide(waiting.entry()));
+            decided.add(group.decide(entry));
             next = queue.poll();
+            if (next.isPresent() && !group.takes(next.get().entry(), config)) {
+                queue.putBack(next.get());
+                return;
+            }
+            next.ifPresent(taken::add);
         }
     }
 
@@ -254,6 +256,8 @@ public final class LogWriter implements AutoCloseable {
 
     /** Out of space cuts the group back and goes on when there is space; away is not written; anything else is the end of this log's writes. */
     private void ioFailed(DiskIoException failure) {
+        // The next group carries the mark. For its own sake segment after segment would be begun, each taking what space is left.
+        markDue = false;
         if (failure.kind() == DiskIoException.Kind.NOT_FOUND && !present.getAsBoolean()) {
             answerAll(new LogOutcome.Refused(String.valueOf(failure.getMessage())));
             return;

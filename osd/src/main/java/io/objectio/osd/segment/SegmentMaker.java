@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Keeps the next segment ready, so that the writer does not wait for zeros to be written. They are written as the segment in use fills, ahead of it:
  * all at once they held up the syncs of every disk of the device, for seconds where all disks come to the end of a segment at the same time.
  * While groups are large, as in a rebuild, space is only reserved: zeros would double what the disk writes, to spare few syncs their metadata.
- * Sizes double from one segment to the next up to the bound. Used by the writer's thread; the making runs on the background thread.
+ * Sizes double from one segment to the next, up to the bound or as far as there is space. Used by the writer's thread; the making runs on the background thread.
  */
 final class SegmentMaker {
     /** How much faster than the segment in use the next one fills: it is ready when that one is half full. */
@@ -23,6 +23,9 @@ final class SegmentMaker {
     private static final int LARGE_GROUP_BYTES = 128 << 10;
     /** About so many of the last groups make the usual one. */
     private static final int GROUPS_REMEMBERED = 16;
+
+    /** Where a segment finds no space, sizes begin anew with this: some thousand tombstones, by which space comes back. */
+    private static final long SCANT_BYTES = 128 << 10;
 
     private final SegmentSet segments;
     private final Executor background;
@@ -59,6 +62,19 @@ final class SegmentMaker {
 
     /** The next segment, with room for a group of at least groupBytes; the one after it is begun. Waits if it is not ready. */
     Segment take(int groupBytes) throws DiskIoException {
+        try {
+            return takeNext(groupBytes);
+        } catch (DiskIoException e) {
+            if (e.kind() != DiskIoException.Kind.NO_SPACE) {
+                throw e;
+            }
+            nextBytes = Math.max(Math.min(SCANT_BYTES, minBytes), GroupHeader.align(groupBytes) + SegmentHeader.GROUPS_AT);
+            make(nextBytes);
+            return takeNext(groupBytes);
+        }
+    }
+
+    private Segment takeNext(int groupBytes) throws DiskIoException {
         while (true) {
             Segment segment;
             try {
@@ -187,7 +203,7 @@ final class SegmentMaker {
                     }
                     upTo = nextStep();
                 }
-            } catch (DiskIoException | RuntimeException e) {
+            } catch (DiskIoException | RuntimeException | OutOfMemoryError e) {
                 made.completeExceptionally(e);
             }
         }

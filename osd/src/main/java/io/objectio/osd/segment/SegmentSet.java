@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -72,19 +73,26 @@ public final class SegmentSet implements AutoCloseable {
 
     /** Looks at the directory: half-made segments are removed, the others known from now on. */
     void scan() throws DiskIoException {
-        boolean removed = false;
+        if (!readOnly()) {
+            removeDrafts(io, layout);
+        }
         for (String name : io.list(layout.log())) {
             Optional<Long> sequence = DiskLayout.segmentSequence(name);
             if (sequence.isPresent()) {
                 try (DiskFile file = io.open(layout.segment(sequence.get()), DiskIo.Mode.READ)) {
                     remember(sequence.get(), file.length());
                 }
-            } else if (name.endsWith(".tmp") && !readOnly()) {
-                io.unlink(layout.log().resolve(name));
-                removed = true;
             }
         }
-        if (removed) {
+    }
+
+    /** Removes the half-made segments of a log that is not open. On a full disk theirs may be the only space to be had. */
+    public static void removeDrafts(DiskIo io, DiskLayout layout) throws DiskIoException {
+        List<String> drafts = io.list(layout.log()).stream().filter(name -> name.endsWith(".tmp")).toList();
+        for (String name : drafts) {
+            io.unlink(layout.log().resolve(name));
+        }
+        if (!drafts.isEmpty()) {
             io.syncDirectory(layout.log());
         }
     }
@@ -282,13 +290,21 @@ public final class SegmentSet implements AutoCloseable {
     void remove(long sequence) throws DiskIoException {
         requireWritable("remove", sequence);
         Segment present;
+        long bytes;
         synchronized (this) {
-            totalBytes -= Objects.requireNonNullElse(fileBytes.remove(sequence), 0L);
+            bytes = Objects.requireNonNullElse(fileBytes.remove(sequence), 0L);
+            totalBytes -= bytes;
             seeds.remove(sequence);
             present = open.remove(sequence);
         }
         try {
-            io.unlink(layout.segment(sequence));
+            try {
+                io.unlink(layout.segment(sequence));
+            } catch (DiskIoException e) {
+                // It is still there, so the tombstones of its shards are still needed.
+                remember(sequence, bytes);
+                throw e;
+            }
             io.syncDirectory(layout.log());
         } finally {
             if (present != null) {

@@ -159,6 +159,9 @@ public final class DiskStoreOpener {
         superblock.alarm().ifPresent(why -> health.report(DiskEvent.SUPERBLOCK_ERROR, why));
         // An alarm means that nobody knows what stands here: all of it stays as it is until a person has looked.
         boolean readOnly = superblock.alarm().isPresent();
+        if (!readOnly) {
+            SegmentSet.removeDrafts(io, layout);
+        }
         WorkPool feeder = new WorkPool("feed-" + name, 1, WorkPool.UNBOUNDED, ticker);
         WorkPool maker = new WorkPool("make-" + name, 1, WorkPool.UNBOUNDED, ticker);
         ShardIndex index = indexes.open(layout, current.disk(), readOnly);

@@ -12,7 +12,8 @@ import java.nio.file.Path;
 /**
  * Watches the free space of a disk and keeps the reserve: at it the disk is FULL, and a sixteenth above it no more, so that it does not
  * flap. Asked once a second; between two looks the log takes at most a segment or two, for which the reserve has room. Where a write found no space though
- * the file system says that there is (a quota, no more inodes), a written file has to prove it.
+ * the file system says that there is (a quota, no more inodes), a written file has to prove it. A disk that had no room for a shard just
+ * above the reserve is FULL too, until it has: only then do others take its place.
  */
 final class SpaceKeeper {
     private final DiskIo io;
@@ -24,6 +25,8 @@ final class SpaceKeeper {
     private final long maxReserveBytes;
     private final DiskProbe probe;
     private volatile DiskSpace space;
+    /** Of the shard for which it is FULL; else 0. */
+    private volatile long refusedBytes;
 
     SpaceKeeper(DiskIo io, Path root, long device, SpaceLedger ledger, DiskHealth health, DiskProbe probe, DiskStoreConfig config)
             throws DiskIoException {
@@ -47,7 +50,9 @@ final class SpaceKeeper {
         long reserve = reserveBytes();
         if (space.freeBytes() < reserve) {
             health.report(DiskEvent.SPACE_LOW, "free " + space.freeBytes() + " of " + space.totalBytes() + " bytes, reserve " + reserve);
-        } else if (space.freeBytes() >= reserve + reserve / 16 && (health.state() != DiskState.FULL || takesBytes())) {
+        } else if (space.freeBytes() >= reserve + reserve / 16 && hasRoomFor(refusedBytes)
+                && (health.state() != DiskState.FULL || takesBytes())) {
+            refusedBytes = 0;
             health.report(DiskEvent.SPACE_BACK, "free " + space.freeBytes() + " of " + space.totalBytes() + " bytes, reserve " + reserve);
         }
     }
@@ -62,7 +67,17 @@ final class SpaceKeeper {
         }
     }
 
-    boolean promise(long bytes) { return ledger.promise(device, bytes, space.totalBytes(), space.freeBytes(), reserveBytes()); }
+    private boolean hasRoomFor(long bytes) { return bytes <= SpaceLedger.most(space.totalBytes(), space.freeBytes(), reserveBytes()); }
+
+    boolean promise(long bytes) {
+        if (!hasRoomFor(bytes)) {
+            refusedBytes = bytes;
+            health.report(DiskEvent.SPACE_LOW,
+                    "no room for a shard of " + bytes + " bytes: free " + space.freeBytes() + ", reserve " + reserveBytes());
+            return false;
+        }
+        return ledger.promise(device, bytes, space.totalBytes(), space.freeBytes(), reserveBytes());
+    }
 
     void giveBack(long bytes) { ledger.giveBack(device, bytes); }
 

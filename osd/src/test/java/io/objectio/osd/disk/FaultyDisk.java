@@ -37,6 +37,7 @@ public final class FaultyDisk implements DiskIo {
     private long nextInode = 2;
     private long totalBytes = 1L << 40;
     private long freeBytes = 1L << 40;
+    private long longestFile = Long.MAX_VALUE;
     private int generation;
     private long reads;
     private boolean skipFileSyncs;
@@ -85,6 +86,11 @@ public final class FaultyDisk implements DiskIo {
     }
 
     public synchronized void show(Path path) { faults.show(path); }
+
+    /** No file grows beyond so many bytes, whatever {@link #space} says. */
+    public synchronized void noSpaceBeyond(long length) {
+        longestFile = length;
+    }
 
     public synchronized void space(long total, long free) {
         totalBytes = total;
@@ -349,6 +355,7 @@ public final class FaultyDisk implements DiskIo {
                 for (ByteBuffer source : sources) {
                     total += source.remaining();
                 }
+                needSpace(offset + total);
                 byte[] bytes = new byte[total];
                 int at = 0;
                 for (ByteBuffer source : sources) {
@@ -366,6 +373,12 @@ public final class FaultyDisk implements DiskIo {
                 }
                 file.change(new Change(offset, bytes, 0));
                 faults.end(cutHere, Call.WRITE, path);
+            }
+        }
+
+        private void needSpace(long length) throws DiskIoException {
+            if (length > longestFile && length > file.content().length) {
+                throw new DiskIoException(Kind.NO_SPACE, "write", path, "no space left on device");
             }
         }
 
@@ -405,6 +418,7 @@ public final class FaultyDisk implements DiskIo {
         public boolean reserve(long length) throws DiskIoException {
             synchronized (FaultyDisk.this) {
                 alive("reserve");
+                needSpace(length);
                 if (reserves && length > file.content().length) {
                     file.change(new Change(length - 1, new byte[1], 0));
                 }

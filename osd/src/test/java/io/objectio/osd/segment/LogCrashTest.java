@@ -443,4 +443,18 @@ class LogCrashTest {
         assertHolds(harness, 3, 500);
         assertThat(harness.read(2)).isEmpty();
     }
+
+    @Test
+    void anIdleLogLeavesAFullDiskAlone() throws Exception {
+        LogHarness harness = LogHarness.fresh();
+        harness.open();
+        assertAcknowledged(harness.group(LogHarness.put(1, 500)));
+        harness.disk.failOn(FaultyDisk.Call.WRITE, path -> path.startsWith(LAYOUT.log()), 0, DiskIoException.Kind.NO_SPACE, false);
+        assertThat(harness.group(LogHarness.put(2, 9000)).getFirst()).isInstanceOf(LogOutcome.NoSpace.class);
+        long changes = harness.disk.changes();
+
+        harness.group();
+
+        assertThat(harness.disk.changes()).isEqualTo(changes);
+    }
 }
