@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.objectio.common.buffer.Payload;
 import io.objectio.common.id.ShardId;
+import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.index.IndexEntry;
 import io.objectio.osd.segment.LogEntry;
 import io.objectio.osd.segment.LogOutcome;
@@ -61,7 +62,15 @@ final class ShardCommits {
             write.data().forEach(Payload::release);
             return completedFuture(new WriteResult.Busy(write.shard(), "the log's queue is full"));
         }
-        return outcome.get().thenCompose(done -> after(write, done));
+        return outcome.get().thenCompose(done -> after(write, done)).thenApply(this::unlessTheDiskIsLost);
+    }
+
+    /** A write that began before the disk failed or went away has its record in a log that may be gone. */
+    private WriteResult unlessTheDiskIsLost(WriteResult result) {
+        DiskState state = gate.state();
+        return result instanceof WriteResult.Stored stored && !state.takesDeletes()
+                ? new WriteResult.Indeterminate(stored.shard(), state, parts.health().condition().cause())
+                : result;
     }
 
     private CompletableFuture<WriteResult> after(LogEntry.Write write, LogOutcome outcome) {

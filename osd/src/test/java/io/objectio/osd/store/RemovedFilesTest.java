@@ -3,9 +3,11 @@ package io.objectio.osd.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.objectio.common.checksum.Crc;
 import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskState;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -56,5 +58,19 @@ class RemovedFilesTest extends FaultyStoreFixture {
         assertThatThrownBy(this::open).hasMessageContaining(layout.large().toString()).hasMessageContaining("osd disk-init")
                 .isInstanceOfSatisfying(DiskRefused.class, refused -> assertThat(refused.reason()).isEqualTo(DiskRefused.Reason.IO_ERROR));
         disk.assertNothingOpen();
+    }
+
+    @Test
+    @DisplayName("S14: a write that was begun before the disk failed is not acknowledged after it")
+    void acknowledgesNothingThatWasUnderWay() throws Exception {
+        try (DiskStore store = open()) {
+            ByteBuffer bytes = Shards.bytes(1, 3000);
+            ShardWrite write = ((WriteOpening.Opened) store.openShardWrite("connection", Shards.head(Shards.id(1), 3000))).write();
+            assertThat(get(write.append(Shards.crcs(Shards.id(1), 0, bytes), Shards.payload(bytes.duplicate()))))
+                    .isInstanceOf(WriteResult.Taken.class);
+            store.fail("a test");
+
+            assertThat(get(write.finish(Crc.of(bytes), Shards.manifest(Shards.id(1))))).isInstanceOf(WriteResult.Indeterminate.class);
+        }
     }
 }
