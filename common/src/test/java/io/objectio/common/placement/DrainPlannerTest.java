@@ -60,4 +60,15 @@ class DrainPlannerTest {
         ClusterMap map = topology.map();
         return DrainPlanner.plan(map, disks(map, leaving)).stream().map(Move::to).filter(Optional::isEmpty).count();
     }
+
+    @Test
+    @DisplayName("the room of other hosts is of no use to a drain where each has its two shards of every group")
+    void saysWhichSlotsDoNotFit() {
+        ClusterMap map = Topology.hosts(3, 3, 3).map();
+        Set<DiskId> leaving = Set.of(disks(map, Topology.host(1)).iterator().next());
+
+        assertThat(DrainPlanner.plan(map, leaving, disk -> Topology.host(1).test(disk) ? 100 : 100_000, _ -> 100))
+                .anyMatch(move -> !move.fits());
+        assertThat(DrainPlanner.plan(map, leaving, disk -> Topology.host(1).test(disk) ? 100_000 : 0, _ -> 100)).allMatch(Move::fits);
+    }
 }

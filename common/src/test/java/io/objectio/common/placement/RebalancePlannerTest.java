@@ -32,7 +32,8 @@ class RebalancePlannerTest {
 
     private static ClusterMap after(ClusterMap map, List<SlotMove> moves) {
         return DrainPlanner.after(map,
-                moves.stream().map(move -> new DrainPlanner.Move(move.pg(), move.slot(), move.from(), Optional.of(move.to()))).toList(),
+                moves.stream().map(move -> new DrainPlanner.Move(move.pg(), move.slot(), move.from(), Optional.of(move.to()), true))
+                        .toList(),
                 Set.of());
     }
 

@@ -11,14 +11,12 @@ import io.objectio.common.id.PgId;
 import io.objectio.common.placement.DrainPlanner;
 import io.objectio.common.placement.LayoutCheck;
 import io.objectio.meta.command.Command;
-import io.objectio.meta.state.Counts;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.DiskChangePlan;
 import io.objectio.protocol.admin.AdminResponse.Drain;
 import io.objectio.protocol.admin.AdminResponse.DrainPlan;
-import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.osd.OsdRequest;
@@ -33,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,23 +121,20 @@ final class LayoutAdmin {
         }
         List<DiskRow> disks = chosen.disks().stream().filter(disk -> disk.state() != DiskState.FAILED).toList();
         Set<DiskId> leaving = disks.stream().map(DiskRow::id).collect(Collectors.toSet());
-        List<DrainPlanner.Move> moves = DrainPlanner.plan(map, leaving);
-        Counts counts = reader.counts();
-        long bytes = moves.stream().mapToLong(move -> load(counts, move).bytes() / TopologyAdmin.SCHEME.k()).sum();
+        ToLongFunction<PgId> slotBytes = reader.slotBytes(map);
+        List<DrainPlanner.Move> moves = DrainPlanner.plan(map, leaving, CapacityPlanning.room(heartbeats.reports()), slotBytes);
+        long bytes = moves.stream().map(DrainPlanner.Move::pg).mapToLong(slotBytes).sum();
         Map<PgId, Long> objects = reader.spread(map).objectsByGroup();
         AdminResponse.Survival after = TopologyAdmin.survival(
                 new LayoutCheck(DrainPlanner.after(map, moves, leaving), TopologyAdmin.SCHEME, pg -> objects.getOrDefault(pg, 0L)));
         return new DrainPlan(osd, disks.stream().map(disk -> shown.apply(reader, disk)).toList(),
                 disks.stream().mapToLong(disk -> reader.shardsOn(map, disk.id())).sum(), bytes,
                 (int) moves.stream().map(DrainPlanner.Move::pg).distinct().count(), map.pgs().size(),
-                after, refusal(map, leaving, moves, bytes, after), false);
+                after, refusal(leaving, moves, slotBytes, after), false);
     }
 
-    private static Counts.Load load(Counts counts, DrainPlanner.Move move) {
-        return counts.groups().getOrDefault(move.pg(), new Counts.Load(0, 0));
-    }
-
-    private String refusal(ClusterMap map, Set<DiskId> leaving, List<DrainPlanner.Move> moves, long bytes, AdminResponse.Survival after) {
+    private static String refusal(Set<DiskId> leaving, List<DrainPlanner.Move> moves, ToLongFunction<PgId> slotBytes,
+            AdminResponse.Survival after) {
         if (leaving.isEmpty()) {
             return "there is nothing to copy from: a FAILED disk is not drained, as its shards are made anew from others by themselves."
                     + " When repair status says that nothing is missing: osd remove";
@@ -149,13 +145,14 @@ final class LayoutAdmin {
                     "%,d placement groups would find no other disk: %s. Add a disk first: osd disk-init, osd disk-add",
                     stuck, after.obstacle().orElse("their six shards need six different disks that take shards"));
         }
-        Map<DiskId, DiskReport> reports = heartbeats.reports();
-        long free = map.disks().stream().filter(disk -> map.writable(disk.id()) && !leaving.contains(disk.id()))
-                .flatMap(disk -> Optional.ofNullable(reports.get(disk.id())).stream()).mapToLong(DiskReport::freeBytes).sum();
-        return bytes > free
-                ? String.format(Locale.ROOT, "%,d bytes would have to be copied, and the disks that stay have %,d free. Add a disk first:"
-                        + " osd disk-init, osd disk-add", bytes, free)
-                : "";
+        List<PgId> tooLarge = moves.stream().filter(move -> !move.fits()).map(DrainPlanner.Move::pg).toList();
+        return tooLarge.isEmpty()
+                ? ""
+                : String.format(Locale.ROOT,
+                        "%,d bytes of %,d placement groups would find no room on the disks that may take them, which are"
+                                + " not those of a host or rack that has its share of a group already. Add a disk first, best beside this one:"
+                                + " osd disk-init, osd disk-add",
+                        tooLarge.stream().mapToLong(slotBytes).sum(), tooLarge.stream().distinct().count());
     }
 
     private Message undrain(OsdId osd, Optional<String> name) {

@@ -53,7 +53,7 @@ import java.util.stream.Stream;
  * are work for nothing. Times are this leader's own: a new leader waits anew, and a disk that flaps begins anew each time.
  *
  * <p>The last three are moves of good shards, to disks that have room for them: {@value #MAX_GOOD} groups at a time, as new blobs avoid a group that moves, and none of a group in which another
- * slot is on its way.
+ * slot is on its way. Moves that cannot go on do not count.
  *
  * <p>{@link MoveTargets} chooses the disk. Where there is none the slot waits. One thread.
  */
@@ -99,7 +99,7 @@ final class MovePlanning {
      * The next commands.
      *
      * @param losses   what blobs of a group lack
-     * @param complete has the move of that slot nothing left to do?
+     * @param complete has the move of that slot nothing left to do, or would it have none?
      * @param wanted   moves of good shards that an operator wants
      * @param removes  removal is not stopped
      * @param now      nanoseconds of a ticker
@@ -119,14 +119,15 @@ final class MovePlanning {
             }
         }
         if (commands.isEmpty()) {
-            commands.addAll(better(map, losses, wanted, targets));
+            commands.addAll(better(map, losses, complete, wanted, targets));
         }
         return commands;
     }
 
     /** Good shards that would stand better elsewhere; only where nothing more urgent begins. */
-    private List<Command> better(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, Set<SlotMove> wanted, MoveTargets targets) {
-        int room = MAX_GOOD - (int) map.pgs().stream().filter(PgRow::moving).count();
+    private List<Command> better(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, BiPredicate<PgRow, Integer> complete,
+            Set<SlotMove> wanted, MoveTargets targets) {
+        int room = MAX_GOOD - (int) map.pgs().stream().filter(pg -> advances(map, pg, losses)).count();
         List<Command> commands = new ArrayList<>();
         SpreadBounds bounds = new SpreadBounds(map);
         for (SlotMove move : wanted) {
@@ -141,7 +142,8 @@ final class MovePlanning {
         }
         // An order stays when it is carried out, and would undo each move back.
         Set<PgId> ordered = wanted.stream().map(SlotMove::pg).collect(Collectors.toSet());
-        for (PgRow pg : map.pgs()) {
+        // Open groups first: new objects go there.
+        for (PgRow pg : Stream.concat(map.open().stream(), map.pgs().stream().filter(one -> map.full().contains(one.id()))).toList()) {
             boolean empty = !ordered.contains(pg.id())
                     && losses.apply(pg).stream().allMatch(loss -> loss.pairs() == 0 && loss.garbage() == 0);
             for (int index = 0; index < pg.slots().size() && commands.size() < room && !pg.moving(); index++) {
@@ -149,7 +151,9 @@ final class MovePlanning {
                 if (map.there(at)) {
                     Optional<DiskId> target = bounds.misplaced(pg, index, at)
                             ? targets.takeWithRoom(pg, index)
-                            : empty && bounds.crowded(pg, index, at) ? targets.takeFurtherApart(pg, index) : Optional.empty();
+                            : empty && bounds.crowded(pg, index, at) && complete.test(pg, index)
+                                    ? targets.takeFurtherApart(pg, index)
+                                    : Optional.empty();
                     if (target.isPresent()) {
                         commands.add(new Command.BeginMove(pg.id(), index, at, target.get(), pg.epoch()));
                         break;
@@ -159,6 +163,13 @@ final class MovePlanning {
         }
         wellPlaced = commands.isEmpty() ? Optional.of(map.epoch()) : Optional.empty();
         return commands;
+    }
+
+    /** Not so of a group that has a blob which cannot be read, or whose shards wait at a FULL disk: that may last for good. */
+    private static boolean advances(ClusterMap map, PgRow pg, Function<PgRow, List<GroupLoss>> losses) {
+        return pg.slots().stream()
+                .anyMatch(slot -> slot.moving() && (map.writable(slot.current()) || slot.previous().filter(map::there).isEmpty()))
+                && losses.apply(pg).stream().noneMatch(loss -> loss.gone() > pg.scheme().m() && (loss.pairs() > 0 || loss.garbage() > 0));
     }
 
     private static boolean of(Command begun, PgId pg) { return begun instanceof Command.BeginMove move && move.pg().equals(pg); }

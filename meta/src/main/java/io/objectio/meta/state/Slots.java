@@ -8,6 +8,8 @@ import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
+import io.objectio.common.placement.SpreadBound;
+import io.objectio.common.placement.TargetPlanner;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
 import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.FieldWriter;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Where the shards of a blob are, as far as it differs from the slots of its group. Blobs that have this in common are counted together, so that
@@ -79,8 +82,23 @@ public record Slots(int missing, int settled, List<At> elsewhere) {
     boolean placeable(ClusterMap map, PgRow pg, int gone) {
         boolean due = gone != 0 || elsewhere.stream().anyMatch(at -> map.writable(pg.slots().get(at.slot()).current())
                 || map.disk(at.disk()).filter(disk -> disk.state() == DiskState.DRAINING).isPresent());
-        return due && map.disks().stream().map(DiskRow::id).filter(map::writable).anyMatch(disk -> IntStream.range(0, pg.slots().size())
-                .noneMatch(index -> (gone >>> index & 1) == 0 && home(pg, index).equals(disk)));
+        return due
+                ? free(map, pg, gone).findAny().isPresent()
+                : elsewhere.stream().anyMatch(at -> canBeSpread(map, pg, at));
+    }
+
+    private Stream<DiskRow> free(ClusterMap map, PgRow pg, int gone) {
+        return map.disks().stream().filter(disk -> map.writable(disk.id()) && IntStream.range(0, pg.slots().size())
+                .noneMatch(index -> (gone >>> index & 1) == 0 && home(pg, index).equals(disk.id())));
+    }
+
+    /** Has the failure domain of a stand-in more of the shards than can be spared, while another could take one? */
+    private boolean canBeSpread(ClusterMap map, PgRow pg, At at) {
+        SpreadBound bound = TargetPlanner.bound(map, pg.scheme());
+        List<DiskRow> others = IntStream.range(0, pg.slots().size()).filter(index -> index != at.slot())
+                .mapToObj(index -> map.disk(home(pg, index))).flatMap(Optional::stream).toList();
+        return map.disk(at.disk()).filter(disk -> !bound.allows(others, disk)).isPresent()
+                && free(map, pg, 0).anyMatch(disk -> !pg.names(disk.id()) && bound.allows(others, disk));
     }
 
     /** How many of the shards are on that disk and nowhere else yet: of a slot that moves from it, those that the new disk lacks. */

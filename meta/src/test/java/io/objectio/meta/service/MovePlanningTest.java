@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +51,10 @@ class MovePlanningTest {
     private Set<SlotMove> wanted = Set.of();
     private List<String> racks = List.of("a", "a", "a", "a", "a", "a", "a", "a");
     private final List<Slot> slots = new ArrayList<>(IntStream.rangeClosed(1, 6).mapToObj(number -> Slot.of(disk(number))).toList());
+    private List<PgRow> otherGroups = List.of();
+    private Set<PgId> full = Set.of();
     private int gone = 1;
+    private int goneOfOthers;
     private long free = 1000;
     private int objects = 10;
     private boolean complete;
@@ -66,8 +70,10 @@ class MovePlanningTest {
                         states.getOrDefault(n, DiskState.HEALTHY), 1000, new FailureDomain("dc1", racks.get(n - 1), "host" + (n + 1) / 2)))
                 .toList();
         PgRow group = new PgRow(PG, CodingScheme.RS_4_2, EPOCH, slots);
-        return planning.plan(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks, List.of(group)),
-                _ -> List.of(new GroupLoss(gone, 0, 0, -1, objects, 0, true)), (_, _) -> complete, wanted,
+        return planning.plan(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks,
+                Stream.concat(Stream.of(group), otherGroups.stream()).toList(), full),
+                pg -> List.of(new GroupLoss(pg.id().equals(PG) ? gone : goneOfOthers, 0, 0, -1, objects, 0, true)), (_, _) -> complete,
+                wanted,
                 new MoveTargets.Sizes(_ -> free, _ -> 1), removes, seconds * SECOND);
     }
 
@@ -95,6 +101,7 @@ class MovePlanningTest {
     @DisplayName("a group that was made on the first three hosts takes the fourth in while it is empty, and then rests")
     void emptyGroupSpreadsOut() {
         objects = 0;
+        complete = true;
         assertThat(plan(0)).singleElement().isInstanceOfSatisfying(Command.BeginMove.class, begin -> {
             assertThat(begin.to()).isIn(disk(7), disk(8));
             slots.set(begin.slot(), Slot.of(begin.to()));
@@ -361,6 +368,7 @@ class MovePlanningTest {
     @Test
     void anEmptiedGroupIsNotSpreadAgainstAnOrderThatWouldMoveItBack() {
         objects = 0;
+        complete = true;
         assertThat(plan(0)).singleElement().isInstanceOfSatisfying(Command.BeginMove.class,
                 begin -> wanted = Set.of(new SlotMove(PG, begin.slot(), begin.to(), begin.from())));
         assertThat(plan(1)).isEmpty();
@@ -378,5 +386,44 @@ class MovePlanningTest {
 
         comparing.clear();
         assertThat(plan(1)).extracting(command -> command.getClass().getSimpleName()).containsExactly(afterwards);
+    }
+
+    @Test
+    void anEmptiedGroupStaysWhileItsMoveCouldNotEndAtOnce() {
+        objects = 0;
+        assertThat(plan(0)).isEmpty();
+    }
+
+    /** As the one group is now. */
+    private List<PgRow> moreGroups(int count) {
+        return IntStream.range(2, 2 + count).mapToObj(number -> new PgRow(new PgId(0, 1, number), CodingScheme.RS_4_2, EPOCH, slots))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HEALTHY, 0, 0", "FULL, 0, 1", "HEALTHY, 3, 1"})
+    @DisplayName("a rebalance waits for eight moves, but not for those that stand at a full disk or a lost object")
+    void movesThatCannotGoOnHoldNoOthersUp(DiskState target, int lacking, int begun) {
+        slots.set(2, Slot.moving(disk(3), disk(7)));
+        otherGroups = moreGroups(8);
+        goneOfOthers = lacking;
+        slots.set(2, Slot.of(disk(7)));
+        states.putAll(Map.of(3, DiskState.DRAINING, 6, DiskState.FULL, 7, target));
+        // So that they have no other disk to turn to.
+        otherGroups = otherGroups.stream().map(pg -> pg.with(5, Slot.of(disk(8)), EPOCH)).toList();
+        wanted = Set.of(new SlotMove(PG, 5, disk(6), disk(8)));
+
+        assertThat(plan(0)).hasSize(begun).allMatch(Command.BeginMove.class::isInstance);
+    }
+
+    @Test
+    @DisplayName("S4: groups that take new objects are spread before those that are full")
+    void openGroupsAreSpreadFirst() {
+        gone = 0;
+        racks = List.of("a", "a", "a", "b", "b", "c", "d", "d");
+        otherGroups = moreGroups(8);
+        full = Set.of(PG);
+
+        assertThat(plan(0)).hasSize(8).noneMatch(command -> ((Command.BeginMove) command).pg().equals(PG));
     }
 }

@@ -6,10 +6,14 @@ import static io.objectio.meta.state.StateDriver.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.FailureDomain;
+import io.objectio.common.id.DiskId;
 import io.objectio.meta.command.Command;
 import io.objectio.protocol.meta.Mutation;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -17,8 +21,9 @@ import org.junit.jupiter.api.Test;
 class LossTest {
     private final StateDriver driver = new StateDriver();
 
-    private GroupLoss withShardOn(int disk) {
-        ClusterMap map = driver.reading(MetaReader::map);
+    private GroupLoss withShardOn(int disk) { return withShardOn(disk, driver.reading(MetaReader::map)); }
+
+    private static GroupLoss withShardOn(int disk, ClusterMap map) {
         return new Loss(PG, new Slots(0, 0, List.of(new Slots.At(0, disk(disk), LIFE))), BlobSum.NONE).judged(map,
                 map.pg(PG).orElseThrow());
     }
@@ -45,5 +50,24 @@ class LossTest {
 
         driver.lead(new Command.DrainDisk(disk(7), LIFE, true, 0));
         assertThat(withShardOn(7).placeable()).isTrue();
+    }
+
+    @Test
+    @DisplayName("S4: a third shard on a host is work for repair as soon as a disk elsewhere takes shards")
+    void aStandInBeyondTheBoundIsPlaceableWhereItCanBeSpread() {
+        turn(1, DiskState.FULL);
+        turn(8, DiskState.FULL);
+        assertThat(onThreeHosts().placeable()).isFalse();
+
+        turn(8, DiskState.HEALTHY);
+        assertThat(onThreeHosts().placeable()).isTrue();
+    }
+
+    /** The shard is on disk 7, beside 3 and 4; disk 8 stands beside 1 and 2. */
+    private GroupLoss onThreeHosts() {
+        Map<DiskId, String> hosts = Map.of(disk(1), "a", disk(2), "a", disk(8), "a", disk(3), "b", disk(4), "b", disk(7), "b");
+        return withShardOn(7,
+                driver.reading(MetaReader::map).withDisks(row -> new DiskRow(row.id(), row.osd(), row.path(), row.incarnation(),
+                        row.state(), row.capacityBytes(), FailureDomain.ofHost(hosts.getOrDefault(row.id(), "c")))));
     }
 }

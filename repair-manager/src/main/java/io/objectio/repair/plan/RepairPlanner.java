@@ -9,7 +9,7 @@ import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.placement.SpreadBound;
-import io.objectio.common.placement.TargetPlanner;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.protocol.meta.MetaResponse.Elsewhere;
 import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  * MISSING, or elsewhere and not readable there       the slot's disk; if that takes nothing now, a stand-in
  * elsewhere and readable                             the slot's disk, if that takes it: it goes home
  * the same, it cannot go home and is in the way      another stand-in
+ * the same, its failure domain has too many          another stand-in, where that is not so
  * doubted (read and found bad)                       where it is; if that takes nothing now, as if it were MISSING
  * asked for, its disk is gone and its slot moves     the slot's new disk, ahead of the cursor
  * the same, the new disk is gone too                 a stand-in
@@ -63,6 +64,7 @@ public final class RepairPlanner {
 
     private final Map<Likeness, BlobPlan> usual = new HashMap<>();
     private final ClusterMap map;
+    private final SpreadBounds bounds;
     private final PgRow group;
     private final long attempt;
     /** Disks that can still be asked, and that the group does not name. */
@@ -71,6 +73,7 @@ public final class RepairPlanner {
     /** attempt: another number each time that the same blobs are planned; it draws the disks that are searched, where there are too many. */
     public RepairPlanner(ClusterMap map, PgRow group, long attempt) {
         this.map = map;
+        this.bounds = new SpreadBounds(map);
         this.group = group;
         this.attempt = attempt;
         this.failed = map.disks().stream().map(DiskRow::id).filter(disk -> map.readable(disk) && !good(disk) && !group.names(disk))
@@ -181,7 +184,7 @@ public final class RepairPlanner {
         }
         if (map.writable(home) && !holdsOther(blob, index, home)) {
             targets.add(new Target(place(index, home), purpose));
-        } else if (!readable || inTheWay(blob, index)) {
+        } else if (!readable || inTheWay(blob, index) || beyondTheBound(blob, index, targets)) {
             Optional<DiskId> standIn = standIn(blob, index, readable, taken, targets);
             standIn.ifPresent(disk -> {
                 taken.add(disk);
@@ -319,11 +322,8 @@ public final class RepairPlanner {
     private Optional<DiskId> standIn(RepairBlob blob, int index, boolean good, Set<DiskId> taken, List<Target> targets) {
         Map<String, Integer> onHost = new HashMap<>();
         taken.forEach(disk -> map.disk(disk).ifPresent(row -> onHost.merge(host(row), 1, Integer::sum)));
-        List<DiskRow> others = Stream.concat(
-                IntStream.range(0, group.slots().size()).filter(other -> other != index).boxed()
-                        .flatMap(other -> place(blob, other).stream()),
-                targets.stream().map(target -> target.place().disk())).distinct().flatMap(disk -> map.disk(disk).stream()).toList();
-        SpreadBound bound = TargetPlanner.bound(map, group.scheme());
+        List<DiskRow> others = others(blob, index, targets);
+        SpreadBound bound = bounds.of(group.scheme());
         BlobId id = blob.row().blob();
         // The disk that its slot leaves is kept for this very shard.
         Optional<DiskId> left = group.slots().get(index).previous().filter(disk -> !good && !holdsOther(blob, index, disk));
@@ -333,6 +333,20 @@ public final class RepairPlanner {
                         .thenComparingInt(row -> onHost.getOrDefault(host(row), 0))
                         .thenComparingLong(row -> lot(row.id(), id.counter())))
                 .filter(row -> !good || bound.allows(others, row)).map(DiskRow::id);
+    }
+
+    /** Has the failure domain of its disk more of the blob's shards than can be spared? */
+    private boolean beyondTheBound(RepairBlob blob, int index, List<Target> targets) {
+        return place(blob, index).flatMap(map::disk).filter(disk -> !bounds.of(group.scheme()).allows(others(blob, index, targets), disk))
+                .isPresent();
+    }
+
+    /** Where the blob's other shards are, and are to be. */
+    private List<DiskRow> others(RepairBlob blob, int index, List<Target> targets) {
+        return Stream.concat(
+                IntStream.range(0, group.slots().size()).filter(other -> other != index).boxed()
+                        .flatMap(other -> place(blob, other).stream()),
+                targets.stream().map(target -> target.place().disk())).distinct().flatMap(disk -> map.disk(disk).stream()).toList();
     }
 
     private static String host(DiskRow row) { return row.domain().datacenter() + "/" + row.domain().rack() + "/" + row.domain().host(); }

@@ -305,4 +305,17 @@ class RepairPlannerTest {
         assertThat(plan.targets()).filteredOn(one -> one.place().index() == 5).singleElement()
                 .satisfies(one -> assertThat(one.place().disk()).isIn(disk(7), disk(8)));
     }
+
+    @Test
+    @DisplayName("S4: a third shard on a host leaves its stand-in for a new disk, though its home is still full")
+    void aStandInBeyondTheBoundGivesItsShardAway() {
+        states.putAll(Map.of(1, DiskState.FULL, 8, DiskState.FULL));
+        IntFunction<FailureDomain> hosts = n -> FailureDomain.ofHost("host" + (n == 7 ? 2 : n == 8 ? 1 : (n + 1) / 2));
+        assertThat(planner(hosts).plan(blob(1, elsewhere(0, 7)), Set.of(), false).targets()).isEmpty();
+
+        states.remove(8);
+
+        assertThat(planner(hosts).plan(blob(1, elsewhere(0, 7)), Set.of(), false).targets()).containsExactly(target(0, 8, Purpose.REPLACE));
+        assertThat(planner(hosts).plan(blob(1, elsewhere(0, 8)), Set.of(), false).targets()).as("there it rests").isEmpty();
+    }
 }
