@@ -49,7 +49,7 @@ public final class PgChooser {
 
     /** So many blobs under way in a group end a run: a busy gateway needs more than six disks. */
     private static final int RUN_LOAD = 16;
-    /** Of thousands of groups so many are judged for a blob; all of them only if hardly any of these is well. */
+    /** Of thousands of groups so many are judged for a blob; all open ones only if hardly any of these is well, and all full ones only if nothing else will do. */
     private static final int DRAWN = 32;
     private static final int WELL = 0;
     private static final int FULL = 1;
@@ -67,9 +67,12 @@ public final class PgChooser {
     /** Empty if no group that is allowed can take a blob now. The choice counts as load until {@link #done}. */
     public Optional<Choice> choose(ClusterMap map, DiskHealth health, long blobBytes, Predicate<PgRow> allowed) {
         boolean many = map.open().size() > 2 * DRAWN;
-        List<List<Choice>> classes = judged(many ? drawn(map) : map.open(), map, health, allowed);
-        if (many ? classes.get(WELL).size() < 2 : classes.get(WELL).isEmpty() && !map.full().isEmpty()) {
-            classes = judged(map.pgs(), map, health, allowed);
+        List<List<Choice>> classes = judged(many ? drawnOpen(map) : map.open(), map, health, allowed);
+        if (many && classes.get(WELL).size() < 2) {
+            classes = judged(map.open(), map, health, allowed);
+        }
+        if (classes.get(WELL).isEmpty() && !map.full().isEmpty()) {
+            classes = withFullOnes(map, health, allowed);
         }
         for (int i = 0; i < classes.size(); i++) {
             if (!classes.get(i).isEmpty()) {
@@ -88,10 +91,23 @@ public final class PgChooser {
     }
 
     /** Some at random that are not full, and that of the run. */
-    private List<PgRow> drawn(ClusterMap map) {
-        List<PgRow> all = map.open();
-        return Stream.concat(run.group().flatMap(map::pg).stream(), Stream.generate(() -> all.get(random.nextInt(all.size()))).limit(DRAWN))
-                .toList();
+    private List<PgRow> drawnOpen(ClusterMap map) {
+        return Stream.concat(run.group().flatMap(map::pg).stream(), drawn(map.open())).toList();
+    }
+
+    private Stream<PgRow> drawn(List<PgRow> groups) {
+        return Stream.generate(() -> groups.get(random.nextInt(groups.size()))).limit(DRAWN);
+    }
+
+    /** One slow host of six is in every group: then thousands are no better than some of them. */
+    private List<List<Choice>> withFullOnes(ClusterMap map, DiskHealth health, Predicate<PgRow> allowed) {
+        if (map.full().size() > 2 * DRAWN) {
+            List<List<Choice>> some = judged(Stream.concat(map.open().stream(), drawn(map.pgs())).toList(), map, health, allowed);
+            if (some.subList(0, READ_ONLY).stream().anyMatch(choices -> !choices.isEmpty())) {
+                return some;
+            }
+        }
+        return judged(map.pgs(), map, health, allowed);
     }
 
     private static List<List<Choice>> judged(List<PgRow> groups, ClusterMap map, DiskHealth health, Predicate<PgRow> allowed) {

@@ -94,6 +94,20 @@ class PgChooserTest {
     }
 
     @Test
+    void judgesFewOfManyFullGroupsThoughNoneIsWell() {
+        ClusterMap six = TestCluster.map(6, 2000, CodingScheme.RS_4_2);
+        ClusterMap map = new ClusterMap(six.cluster(), six.epoch(), six.osds(), six.disks(), six.pgs(),
+                six.pgs().stream().skip(4).map(PgRow::id).collect(Collectors.toSet()));
+        health.suspect(TestCluster.disk(1), "a test");
+        AtomicLong judged = new AtomicLong();
+
+        assertThat(chooser.choose(map, health, SMALL, _ -> judged.incrementAndGet() > 0)).isPresent();
+        assertThat(judged).hasValueLessThan(50);
+        assertThat(chooser.choose(map, health, SMALL, pg -> pg.id().equals(TestCluster.pg(77)))).as("the only one that will do")
+                .isPresent();
+    }
+
+    @Test
     void runOfLongerBlobsEndsAtSixteenMiB() {
         List<PgId> _ = written(5000, SMALL);
 
