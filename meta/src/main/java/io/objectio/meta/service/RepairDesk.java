@@ -329,7 +329,9 @@ final class RepairDesk {
 
     private void end(MetaReader reader, RepairReport.Ended ended, NodeId worker, long now) {
         boolean failed = !ended.progress() && !ended.recalled();
-        Optional<RepairLeases.Lease> lease = leases.end(ended.lease(), !failed, ended.cause(), now);
+        Optional<RepairLeases.Lease> lease = ended.recalled()
+                ? leases.giveBack(ended.lease())
+                : leases.end(ended.lease(), ended.progress(), ended.cause(), now);
         if (lease.isEmpty()) {
             return;
         }

@@ -76,11 +76,17 @@ final class RepairLeases {
         return true;
     }
 
+    /** The lease that ends unfinished, if it is known: its work is free at once, and the failures before it still count. */
+    Optional<Lease> giveBack(long id) {
+        Optional<Lease> lease = Optional.ofNullable(leases.get(id));
+        lease.ifPresent(this::drop);
+        return lease;
+    }
+
     /** The lease that ends, if it is known; without progress its group has to wait, twice as long with each failure in a row. */
     Optional<Lease> end(long id, boolean progress, String cause, long now) {
-        Optional<Lease> lease = Optional.ofNullable(leases.get(id));
+        Optional<Lease> lease = giveBack(id);
         lease.ifPresent(known -> {
-            drop(known);
             if (progress) {
                 waiting.remove(known.subject());
             } else if (known.subject() instanceof Subject.Group) {

@@ -105,4 +105,15 @@ class RepairLeasesTest {
         assertThat(leases.grant(MOVE, ONE, 0).id()).isGreaterThan(before);
         assertThat(leases.renew(before, ONE, 0)).isFalse();
     }
+
+    @Test
+    void workThatIsGivenBackGoesOnAtOnceAndKeepsItsFailures() {
+        leases.end(leases.grant(MOVE, ONE, 0).id(), false, "in vain", 0);
+
+        leases.giveBack(leases.grant(MOVE, ONE, SECOND).id());
+
+        assertThat(leases.free(MOVE, SECOND)).isTrue();
+        leases.end(leases.grant(MOVE, ONE, SECOND).id(), false, "in vain", SECOND);
+        assertThat(leases.waiting(MOVE, SECOND).orElseThrow().failures()).isEqualTo(2);
+    }
 }

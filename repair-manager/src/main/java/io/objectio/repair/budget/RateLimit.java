@@ -34,6 +34,13 @@ public final class RateLimit {
         return bytesPerSecond == 0 || !used ? 0 : Math.max(0, freeAt - now);
     }
 
+    /** Bytes that were let through have not gone after all. */
+    public void refund(long bytes) {
+        if (bytesPerSecond > 0) {
+            freeAt -= (long) (bytes * 1e9 / Math.max(wentUnder, bytesPerSecond));
+        }
+    }
+
     public void went(long bytes, long now) {
         if (bytesPerSecond > 0) {
             long from = used ? Math.max(now, freeAt) : now;

@@ -70,13 +70,11 @@ final class ExceptionsRun implements TaskRun {
             log.info("repair task exceptions pg={} spares={} shards={} millis={} state={} cause=\"{}\"", task.pg(), task.spares(),
                     told, (tools.ticker().nanos() - from) / 1_000_000, more ? "AGAIN" : "FINISHED", cause);
         }
-        if (rebuilding.recalled()) {
+        // A turn in vain goes on at once, but is no progress: the rests between passes in vain grow. Good shards are in no hurry, and rest after each turn.
+        if (rebuilding.recalled() || (told == 0 && more && task.gone() > 0)) {
             return Result.recalled(List.of());
         }
-        // Good shards are in no hurry: a group with more of them than a turn can look at would be looked through without a rest.
-        return told > 0 || (more && task.gone() > 0)
-                ? Result.done()
-                : Result.waits(cause.isEmpty() ? "nothing can be moved now" : cause);
+        return told > 0 ? Result.done() : Result.waits(cause.isEmpty() ? "nothing can be moved now" : cause);
     }
 
     /** The blobs of this task may keep a slot waiting for its disk. Those without rows must not wait with them, where they can be read. */

@@ -278,6 +278,18 @@ final class Gate {
         }
     }
 
+    /** Bytes that were let through for the disk are for other calls: tries that fail at once must not use the limits up. */
+    void refund(DiskId disk, long bytes) {
+        lock.lock();
+        try {
+            ofDisk(disk).refund(bytes);
+            rate.refund(bytes);
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** The disk could not take a shard: it is left alone for a while, longer each time in a row. */
     void failed(DiskId disk, String why) {
         lock.lock();

@@ -280,8 +280,11 @@ final class Rebuilding {
                     gate.succeeded(place.disk());
                     yield new Made(new Outcome.Durable());
                 }
-                case TargetResult.Failed failed ->
-                    new Made(outcome(plan, failed, result.faults()), List::of, damaged(result), silent(result.faults()));
+                case TargetResult.Failed failed -> {
+                    // What was read in vain counts all the same.
+                    gate.refund(place.disk(), Math.max(0, length - result.bytesRead() / scheme.k()));
+                    yield new Made(outcome(plan, failed, result.faults()), List::of, damaged(result), silent(result.faults()));
+                }
             };
             if (one.outcome() instanceof Outcome.NotNow(var why) && what instanceof TargetResult.Failed(var _, var disk, var reason, var _)
                     && targetsFault(reason)) {

@@ -384,7 +384,7 @@ final class FakeCluster implements Rpc {
                 shardsRead += wanted.scheme().k();
             }
         }
-        return new RebuildResult(wanted.pg(), wanted.blob(), results, faults, 4096, 1024);
+        return new RebuildResult(wanted.pg(), wanted.blob(), results, faults, 1024L * Math.min(sources, wanted.scheme().k()), 1024);
     }
 
     @Override

@@ -4,12 +4,14 @@ import static io.objectio.repair.execute.FakeCluster.PG;
 import static io.objectio.repair.execute.FakeCluster.blob;
 import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.RepairTask;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -105,5 +107,23 @@ class GoingHomeTest {
 
         assertThat(new ExceptionsRun(new RepairTask.Exceptions(1, 2, PG, 0), slow, stoppedAt).run().progress()).isFalse();
         assertThat(stoppedAt).isNotEmpty();
+    }
+
+    @Test
+    @DisplayName("R23: blobs that are past repair use up no limit, and a turn among them is no progress")
+    void hopelessBlobsTakeNoBudget() throws Exception {
+        IntStream.rangeClosed(1, 1_000).forEach(cluster::put);
+        cluster.blobs.values().forEach(rows -> rows.put(0, Optional.empty()));
+        List.of(1, 2, 3, 4, 5, 6).forEach(number -> cluster.on(disk(number)).clear());
+        AtomicLong now = new AtomicLong();
+        Tools slow = cluster.tools(() -> now.addAndGet(100_000_000));
+        slow.gate().limits(false, 1);
+
+        TaskRun.Result result = assertTimeoutPreemptively(Duration.ofSeconds(20),
+                () -> new ExceptionsRun(new RepairTask.Exceptions(1, 1, PG, 1), slow, new ConcurrentHashMap<>()).run());
+
+        assertThat(cluster.rebuilds).isPositive();
+        assertThat(slow.gate().reason()).doesNotContain("limit of bytes");
+        assertThat(result).isEqualTo(TaskRun.Result.recalled(List.of()));
     }
 }
