@@ -9,13 +9,20 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The real scheduler: one daemon thread. */
+/**
+ * The real scheduler: one daemon thread. A repeated action that finds no memory or no thread ends the process, as a full heap does: it would never run again, and
+ * the daemon would look well while it notices nothing.
+ */
 public final class SystemScheduler implements Scheduler {
     private static final Logger log = LoggerFactory.getLogger(SystemScheduler.class);
 
     private final ScheduledExecutorService executor;
+    private final Runnable halt;
 
-    public SystemScheduler(String name) {
+    public SystemScheduler(String name) { this(name, () -> Runtime.getRuntime().halt(1)); }
+
+    SystemScheduler(String name, Runnable halt) {
+        this.halt = halt;
         ScheduledThreadPoolExecutor one = new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name(name).daemon().factory());
         // most timers are cancelled: without this the thread wakes up for each of them all the same
         one.setRemoveOnCancelPolicy(true);
@@ -30,7 +37,7 @@ public final class SystemScheduler implements Scheduler {
 
     @Override
     public Cancellable repeat(Duration delay, Runnable action) {
-        ScheduledFuture<?> future = executor.scheduleWithFixedDelay(guarded(action), delay.toNanos(), delay.toNanos(),
+        ScheduledFuture<?> future = executor.scheduleWithFixedDelay(guarded(vital(action)), delay.toNanos(), delay.toNanos(),
                 TimeUnit.NANOSECONDS);
         return () -> future.cancel(false);
     }
@@ -49,11 +56,22 @@ public final class SystemScheduler implements Scheduler {
     @Override
     public void close() { executor.shutdownNow(); }
 
+    private Runnable vital(Runnable action) {
+        return () -> {
+            try {
+                action.run();
+            } catch (OutOfMemoryError e) {
+                log.error("halting cause=a repeated action found no memory or thread", e);
+                halt.run();
+            }
+        };
+    }
+
     private static Runnable guarded(Runnable action) {
         return () -> {
             try {
                 action.run();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 log.error("scheduled action failed", e);
             }
         };

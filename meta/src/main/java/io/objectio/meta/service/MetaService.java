@@ -212,6 +212,12 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     @Override
     public boolean handsOver(Message request) { return request instanceof MetaRequest.Lookup; }
 
+    @Override
+    public boolean isVital(Message request) {
+        return request instanceof MetaRequest.Heartbeat || request instanceof MetaRequest.RenewSession
+                || request instanceof MetaRequest.LeaseRepair;
+    }
+
     private static CompletionStage<Message> notAllowed(Message request, RpcPeer peer) {
         return CompletableFuture.completedFuture(new MetaResponse.Failed(MetaError.NOT_AUTHORISED,
                 peer.role() + " " + peer.name() + " may not ask " + request.getClass().getSimpleName()

@@ -20,12 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Compares the whole inventory of a disk with what meta has there, page by page: what the disk should have and lacks is reported lost, and when
@@ -35,12 +37,15 @@ final class InventoryComparison {
     private static final Logger log = LoggerFactory.getLogger(InventoryComparison.class);
     private static final int PAGE = MetaRequest.CompareInventory.MAX_SHARDS;
     private static final long SHARDS_PER_LINE = 200_000;
+    private static final int FAILURES_PER_LINE = 60;
     private static final Duration AGAIN = Duration.ofSeconds(1);
     private static final Duration SOON = Duration.ofMillis(20);
 
     /** One comparison, as a disk that goes away in the middle, or is opened anew, is begun anew. Compared by identity. */
     private static final class Run {
         private final DiskStore store;
+        /** Of the page that is due. */
+        private final AtomicInteger failures = new AtomicInteger();
 
         Run(DiskStore store) { this.store = store; }
 
@@ -101,9 +106,13 @@ final class InventoryComparison {
         }
         MetaChannel.then(page(run.store, before), (found, failure) -> {
             if (found == null) {
-                log.debug("comparison to be tried again disk={} cause={}", run.disk(), String.valueOf(failure));
+                int failures = run.failures.incrementAndGet();
+                log.atLevel(failures % FAILURES_PER_LINE == 0 ? Level.WARN : Level.DEBUG)
+                        .log("comparison does not get on, it is tried again disk={} tries={} cause=\"{}\"", run.disk(), failures,
+                                String.valueOf(failure));
                 scheduler.schedule(AGAIN, () -> attempt(run, before));
             } else {
+                run.failures.set(0);
                 if (found.present() / SHARDS_PER_LINE > before.present() / SHARDS_PER_LINE) {
                     log.info("disk is being compared disk={} shards={} of={} lost={}", run.disk(), found.present(),
                             run.store.stats().shardCount(), found.lost());

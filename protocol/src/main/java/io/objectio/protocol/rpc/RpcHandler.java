@@ -16,6 +16,11 @@ public interface RpcHandler {
      */
     default boolean handsOver(Message request) { return false; }
 
+    /** Is it taken even when all places for requests are? For the few, one at a time from each peer, by whose absence that peer would be given up. */
+    default boolean isVital(Message request) {
+        return false;
+    }
+
     /** The peer's connection is gone: what it left half done may be abandoned. */
     default void disconnected(RpcPeer peer) {}
 }

@@ -75,6 +75,9 @@ public final class Silence {
             public boolean handsOver(Message request) { return handler.handsOver(request); }
 
             @Override
+            public boolean isVital(Message request) { return handler.isVital(request); }
+
+            @Override
             public void disconnected(RpcPeer peer) { handler.disconnected(peer); }
         };
     }

@@ -95,7 +95,7 @@ public final class Worker implements AutoCloseable {
             } catch (RejectedExecutionException e) {
                 log.debug("a task came while the repair manager stopped", e);
                 return;
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | OutOfMemoryError e) {
                 log.error("the repair loop failed, it goes on", e);
                 waitOnce();
             }

@@ -43,7 +43,7 @@ public final class Dispatcher {
             answer.accept(new ControlMessage.Failure(RpcException.Code.UNSUPPORTED, "this message is no request"));
             return;
         }
-        if (running.incrementAndGet() > most) {
+        if (running.incrementAndGet() > most && !handler.isVital(request)) {
             running.decrementAndGet();
             request.payload().release();
             answer.accept(new ControlMessage.Failure(RpcException.Code.BUSY, "all " + most + " places for requests are taken"));
@@ -53,7 +53,7 @@ public final class Dispatcher {
         CompletionStage<Message> stage;
         try {
             stage = handler.handle(request, peer);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             once.accept(failure(e, request, peer));
             return;
         }

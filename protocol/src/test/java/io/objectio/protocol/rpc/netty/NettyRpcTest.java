@@ -286,6 +286,25 @@ class NettyRpcTest {
     }
 
     @Test
+    void takesWhatIsVitalBeyondTheServersBound() throws Exception {
+        NettyRpcServer server = cluster.serve(new RpcHandler() {
+            @Override
+            public CompletableFuture<Message> handle(Message request, RpcPeer peer) {
+                return isVital(request) ? CompletableFuture.completedFuture(new OsdResponse.Deleted(1)) : new CompletableFuture<>();
+            }
+
+            @Override
+            public boolean isVital(Message request) { return request instanceof AdminRequest.ListUsers; }
+        }, new ServerConfig(1, 4, 1 << 20, LONG));
+        Rpc rpc = cluster.client(new ClientConfig(1, 2, 1 << 20, LONG, Duration.ofMillis(1), Duration.ofMillis(1)));
+        CompletableFuture<Message> held = rpc.call(LoopbackCluster.address(server), new AdminRequest.ListOsds(), LONG);
+
+        assertThat(get(rpc.call(LoopbackCluster.address(server), new AdminRequest.ListUsers(), LONG)))
+                .isEqualTo(new OsdResponse.Deleted(1));
+        assertThat(held).isNotDone();
+    }
+
+    @Test
     void passesTheHandlersCodeOn() throws Exception {
         NettyRpcServer server = cluster
                 .serve((_, _) -> CompletableFuture.failedFuture(new RpcException(RpcException.Code.REFUSED, "this role may not ask that")));
