@@ -33,7 +33,7 @@ final class Banner {
         out.println("           mv " + word(disk) + " " + word(disk.resolveSibling(disk.getFileName() + ".gone")));
         out.println("           bin/objectio-cli --data " + word(config.data()) + " osd disk-status");
         out.println("  drills:  bin/objectio-cli --data " + word(config.data())
-                + " test fail-disk osd1 disk1 --duration 1m   (fault switches are on)");
+                + " test fail-disk " + roster.disks().getFirst().osd() + " " + word(disk) + " --duration 1m   (fault switches are on)");
         out.println("  Ctrl-C stops; the next start finds everything.");
         out.println();
         out.println("READY " + endpoint);

@@ -18,7 +18,7 @@ public record ClusterStatusView(AdminResponse.ClusterStatus status) implements V
 
     /** OK, DEGRADED while everything is still readable, LOST when it is not. */
     private String health() {
-        return status.lost() > 0 ? "LOST" : exitCode() == ExitCode.OK ? "OK" : "DEGRADED";
+        return exitCode() == ExitCode.DATA_AT_RISK ? "LOST" : exitCode() == ExitCode.OK ? "OK" : "DEGRADED";
     }
 
     /** The traffic light, and what it means for clients. */

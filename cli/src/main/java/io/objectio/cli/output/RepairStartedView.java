@@ -4,7 +4,7 @@ import io.objectio.protocol.admin.AdminResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code repair start} (S31). waits: why nothing is read for now. */
+/** {@code repair start} (S31). waits: what it waits for. */
 public record RepairStartedView(AdminResponse.RepairStarted started, Optional<String> waits) implements View {
     @Override
     public String schema() { return "repair.start/v1"; }

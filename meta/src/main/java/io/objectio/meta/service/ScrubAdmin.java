@@ -2,6 +2,7 @@ package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminRequest.ControlScrubs;
 import io.objectio.protocol.admin.AdminResponse.DiskScrub;
@@ -14,8 +15,10 @@ import io.objectio.protocol.rpc.Rpc;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +32,7 @@ final class ScrubAdmin {
     private final FreshReads reads;
     private final StateCache cache;
     private final DiskCalls calls;
+    private final Map<DiskId, Long> wrongBlobs = new ConcurrentHashMap<>();
 
     ScrubAdmin(FreshReads reads, StateCache cache, Rpc rpc) {
         this.reads = reads;
@@ -59,13 +63,19 @@ final class ScrubAdmin {
         return new ScrubsAre(asked.stream().map(CompletableFuture::join).toList());
     }
 
-    /** Blobs that are not what was committed, as far as the disks say so at once. */
+    /** Blobs that are not what was committed, by the last word of each disk that came at once. */
     long wrongBlobs() {
         ClusterMap map = reads.view(cache::map).join();
         DiskCalls quick = new DiskCalls(calls.rpc(), GLANCE);
-        List<CompletableFuture<Message>> asked = map.disks().stream()
-                .map(disk -> quick.ask(map, new ControlScrub(disk.id(), ScrubOrder.STATUS))).toList();
-        return asked.stream().mapToLong(answer -> answer.join() instanceof OsdResponse.ScrubIs(var status) ? status.blobsWrong() : 0).sum();
+        List<CompletableFuture<Void>> asked = map.disks().stream()
+                .map(disk -> quick.ask(map, new ControlScrub(disk.id(), ScrubOrder.STATUS)).thenAccept(answer -> {
+                    if (answer instanceof OsdResponse.ScrubIs(var status)) {
+                        wrongBlobs.put(disk.id(), status.blobsWrong());
+                    }
+                })).toList();
+        asked.forEach(CompletableFuture::join);
+        wrongBlobs.keySet().removeIf(disk -> map.disk(disk).isEmpty());
+        return wrongBlobs.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private CompletableFuture<DiskScrub> ask(ClusterMap map, DiskRow disk, ScrubOrder order) {
