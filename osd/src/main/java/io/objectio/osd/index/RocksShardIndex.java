@@ -78,6 +78,8 @@ public final class RocksShardIndex implements ShardIndex {
         DBOptions options = own(new DBOptions().setCreateIfMissing(true).setCreateMissingColumnFamilies(true).setAtomicFlush(true)
                 .setWriteBufferManager(memory.writeBuffers()).setMaxOpenFiles(MAX_OPEN_FILES).setMaxBackgroundJobs(BACKGROUND_JOBS)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2).setParanoidChecks(true).setUseFsync(false)
+                // It would set 4 MiB aside at each opening, and on a full disk take what its other files need.
+                .setAllowFAllocate(false)
                 // Whoever closes has flushed if the disk is well. If it is away, another disk may be at its path.
                 .setAvoidFlushDuringShutdown(true));
         List<ColumnFamilyHandle> handles = new ArrayList<>();
