@@ -8,13 +8,17 @@ import java.util.OptionalLong;
  */
 final class Line {
     private int waiting;
+    private long calls;
+    private long overtaken;
     private long quietSince;
     private OptionalLong brokenUntil = OptionalLong.empty();
 
-    synchronized void asked(long now) {
-        if (waiting++ == 0) {
+    /** The number of the call. */
+    synchronized long asked(long now) {
+        if (waiting++ == 0 || overtaken == calls) {
             quietSince = now;
         }
+        return ++calls;
     }
 
     /** heard: the call ended with a word from the OSD, and not because nobody waits any more. */
@@ -26,9 +30,14 @@ final class Line {
         }
     }
 
+    /** That call was answered, so those before it that still wait do so for their disks and say nothing of the way. */
+    synchronized void answered(long call) {
+        overtaken = Math.max(overtaken, call);
+    }
+
     /** How long it has left all calls unanswered; 0 when none waits. */
     synchronized long silentNanos(long now) {
-        return waiting == 0 ? 0 : Math.max(0, now - quietSince);
+        return waiting == 0 || overtaken == calls ? 0 : Math.max(0, now - quietSince);
     }
 
     /** No connection could be had. That is believed until then, or until a word comes. */

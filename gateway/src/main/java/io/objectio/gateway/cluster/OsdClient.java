@@ -4,8 +4,11 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
+import io.objectio.common.id.PgId;
+import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Ticker;
 import io.objectio.protocol.osd.OsdRequest;
@@ -17,6 +20,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -59,6 +63,9 @@ public final class OsdClient implements DiskHealth {
     private static final long SLOW_READ = 20 * MILLI;
     private static final long SLOW_WRITE = 50 * MILLI;
 
+    private static final ShardId NO_SHARD = new ShardId(new PgId(0, 1, 1), new BlobId(SessionId.NONE, 0), 0);
+    private static final Duration KNOCK = Duration.ofSeconds(1);
+
     private static final class Seen {
         private final LatencyWindow reads = new LatencyWindow();
         private final LatencyWindow writes = new LatencyWindow();
@@ -80,6 +87,7 @@ public final class OsdClient implements DiskHealth {
     private final Ticker ticker;
     private final ConcurrentHashMap<DiskId, Seen> seen = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<OsdId, Line> lines = new ConcurrentHashMap<>();
+    private final Set<Line> knocking = ConcurrentHashMap.newKeySet();
     private final PeerPace allReads = new PeerPace(SLOW_READ, MIN_SAMPLES);
     private final PeerPace allWrites = new PeerPace(SLOW_WRITE, MIN_SAMPLES);
 
@@ -101,18 +109,21 @@ public final class OsdClient implements DiskHealth {
         Line line = lines.computeIfAbsent(osd.get().id(), this::lineOfAllDisks);
         Seen row = of(request.disk());
         row.line = line;
-        line.asked(from);
+        long number = line.asked(from);
         // The first cells of a small shard do not reach the disk: one that hangs takes them too.
         boolean write = request instanceof OsdRequest.WriteCell cell
                 && (cell.seal().isPresent() || cell.shardLength() >= OsdRequest.LARGE_SHARD_BYTES);
         if (write) {
-            row.writeLine.asked(from);
+            long _ = row.writeLine.asked(from);
         }
         long cellsBefore = row.cellsRead.get();
         CompletableFuture<Message> answer = rpc.call(osd.get().address(), request, deadline);
         return answer.whenComplete((response, failure) -> {
             long now = ticker.nanos();
             line.ended(response != null, now);
+            if (response != null) {
+                line.answered(number);
+            }
             if (RpcException.causeOf(failure) instanceof RpcException lost && lost.code() == RpcException.Code.UNREACHABLE) {
                 line.broke(now + SUSPECT_NANOS);
             }
@@ -222,6 +233,18 @@ public final class OsdClient implements DiskHealth {
     /** A disk that hangs gives no late answers to be judged by. It is {@link #slow} until it gives bytes, for as long as a suspicion lasts at most. */
     public void overdue(DiskId disk) {
         of(disk).overdueAt = OptionalLong.of(ticker.nanos());
+        knock(disk);
+    }
+
+    /**
+     * Is it the disk or its OSD that does not answer? With little traffic nothing else would tell, and the other disks of the OSD would be done without too. To give up
+     * a shard that nobody has begun touches no disk.
+     */
+    private void knock(DiskId disk) {
+        Line line = of(disk).line;
+        if (line.silentNanos(ticker.nanos()) > 0 && knocking.add(line)) {
+            CompletableFuture<?> _ = call(new OsdRequest.AbandonShard(disk, NO_SHARD), KNOCK).whenComplete((_, _) -> knocking.remove(line));
+        }
     }
 
     @Override
@@ -252,6 +275,7 @@ public final class OsdClient implements DiskHealth {
 
     @Override
     public void straggled(DiskId disk) {
+        knock(disk);
         int count = of(disk).straggles.incrementAndGet();
         if (count >= MAX_STRAGGLES) {
             suspect(disk, count + " writes in a row took longer than their grace");

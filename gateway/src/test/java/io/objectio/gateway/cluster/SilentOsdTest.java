@@ -100,6 +100,24 @@ class SilentOsdTest {
     }
 
     @Test
+    @DisplayName("S24: a disk that hangs does not make its neighbours suspects, however little is asked of them")
+    void asksWhetherItIsTheDiskOrItsOsd() {
+        CompletableFuture<Message> _ = write(SILENT);
+        pass(Duration.ofMillis(200));
+        osds.straggled(SILENT);
+        assertThat(calls).hasSize(2);
+        calls.getLast().complete(new OsdResponse.Abandoned());
+        pass(Duration.ofSeconds(5));
+        assertThat(osds.suspect(SILENT)).isTrue();
+        assertThat(osds.suspect(NEIGHBOUR)).isFalse();
+
+        CompletableFuture<Message> _ = read(NEIGHBOUR);
+        assertThat(osds.suspect(NEIGHBOUR)).as("its silence begins only now").isFalse();
+        pass(Duration.ofMillis(600));
+        assertThat(osds.suspect(NEIGHBOUR)).isTrue();
+    }
+
+    @Test
     @DisplayName("S24: a disk whose writes hang is suspected until it takes one in, whatever else its OSD answers")
     void suspectsADiskThatTakesNoWrite() {
         CompletableFuture<Message> hung = write(SILENT);

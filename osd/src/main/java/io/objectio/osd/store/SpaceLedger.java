@@ -15,16 +15,13 @@ public final class SpaceLedger {
 
     /** Promises bytes, or not: then nothing changes. Promises are bounded, and never reach into the reserve. */
     boolean promise(long device, long bytes, long totalBytes, long freeBytes, long reserveBytes) {
-        if (of(device).addAndGet(bytes) > most(totalBytes, freeBytes, reserveBytes)) {
+        long most = Math.min(Math.max(totalBytes / 100 * PROMISED_PERCENT, MIN_PROMISES), freeBytes / 4);
+        long after = of(device).addAndGet(bytes);
+        if (after > most || freeBytes - after < reserveBytes) {
             of(device).addAndGet(-bytes);
             return false;
         }
         return true;
-    }
-
-    /** What all promises of a device may come to. */
-    static long most(long totalBytes, long freeBytes, long reserveBytes) {
-        return Math.min(Math.max(totalBytes / 100 * PROMISED_PERCENT, MIN_PROMISES), Math.min(freeBytes / 4, freeBytes - reserveBytes));
     }
 
     void giveBack(long device, long bytes) { of(device).addAndGet(-bytes); }
