@@ -8,6 +8,8 @@ public final class CommandLimits {
     public static final int MAX_ROWS_WRITTEN = 1_000;
     /** The same for bodies that share a blob: twenty rows for each of them that takes the place of another one, and one large release. */
     public static final int MAX_ROWS_OF_SHARED = 2 * MAX_ROWS_WRITTEN;
+    /** The same for what only the disks knew, where an upload is one body: four rows for each blob that fits in {@link #MAX_BYTES}. */
+    public static final int MAX_ROWS_OF_ADOPTED = 12_000;
     /** Rows that it may read: the 10,000 parts of the largest upload, and 1,000 around them. */
     public static final int MAX_ROWS_READ = 11_000;
     /** The same where all placement groups have to be looked at: two rows or three for each of them, once in the life of a disk. */

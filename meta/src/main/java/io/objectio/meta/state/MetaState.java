@@ -148,10 +148,12 @@ public final class MetaState {
         RowBatch rows = new RowBatch(entry);
         try {
             MutationAnswer answer = carryOut(rows, command, time);
-            long mayWrite = command.command() instanceof Command.Outside(Mutation.CommitShared _)
-                    ? CommandLimits.MAX_ROWS_OF_SHARED
-                    : CommandLimits.MAX_ROWS_WRITTEN;
-            long mayRead = looksAtAllGroups(command.command()) ? CommandLimits.MAX_ROWS_READ_OF_GROUPS : CommandLimits.MAX_ROWS_READ;
+            long mayWrite = switch (command.command()) {
+                case Command.Outside(Mutation.CommitShared _) -> CommandLimits.MAX_ROWS_OF_SHARED;
+                case Command.AdoptObjects _ -> CommandLimits.MAX_ROWS_OF_ADOPTED;
+                default -> CommandLimits.MAX_ROWS_WRITTEN;
+            };
+            long mayRead = readsMuch(command.command()) ? CommandLimits.MAX_ROWS_READ_OF_GROUPS : CommandLimits.MAX_ROWS_READ;
             Refusal.badUnless(rows.rowsWritten() <= mayWrite && rows.rowsRead() <= mayRead,
                     () -> "the command reads " + rows.rowsRead() + " and writes " + rows.rowsWritten() + " rows, at most " + mayRead
                             + " and " + mayWrite + ": cut it");
@@ -162,9 +164,9 @@ public final class MetaState {
         }
     }
 
-    /** A disk that leaves, is lost as the target of a move, or comes back empty. */
-    private static boolean looksAtAllGroups(Command command) {
-        return command instanceof Command.RemoveDisk || command instanceof Command.RetargetMove
+    /** A disk that leaves, is lost as the target of a move, or comes back empty; all parts of a forgotten upload. */
+    private static boolean readsMuch(Command command) {
+        return command instanceof Command.AdoptObjects || command instanceof Command.RemoveDisk || command instanceof Command.RetargetMove
                 || command instanceof Command.Outside(Mutation.RegisterOsd _);
     }
 

@@ -272,6 +272,31 @@ class CopyTest {
         assertThat(garbage()).isEqualTo(80);
     }
 
+    @Test
+    void theLargestUploadReplacesALargeObjectThatWasShared() {
+        WrittenBlob[] blobs = IntStream.range(0, 80).mapToObj(_ -> blob(driver.nextBlob(), 100)).toArray(WrittenBlob[]::new);
+        driver.put(bucket, "movie", "e", driver.body(blobs));
+        create("copy");
+        for (int i = 0; i < 4; i++) {
+            assertThat(driver.submit(copyPart("copy", i + 1, driver.nextInstance(), "movie", i * 2_000L, i * 2_000L + 1_999)))
+                    .isInstanceOf(Committed.class);
+        }
+        driver.submit(new Mutation.AbortUpload(bucket, new ObjectKey("movie"), "copy"));
+        driver.finishTasks();
+        create("u");
+        PartRef[] parts = new PartRef[10_000];
+        for (int number = 1; number <= parts.length; number++) {
+            WrittenBody body = driver.body(1);
+            driver.submit(new Mutation.CommitPart(bucket, new ObjectKey("movie"), "u", number, 1, "p", Optional.empty(), body));
+            parts[number - 1] = new PartRef(number, body.instance(), 1);
+        }
+
+        complete("u", parts);
+
+        driver.finishTasks();
+        assertThat(garbage()).isEqualTo(80);
+    }
+
     private static final Checksum CHECKSUM = new Checksum(Checksum.Algorithm.CRC32, Checksum.Type.FULL_OBJECT, "AAAAAA==");
 
     private MutationAnswer copy(String from, String to) {

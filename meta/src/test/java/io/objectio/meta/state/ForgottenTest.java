@@ -8,6 +8,9 @@ import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.SessionId;
 import io.objectio.meta.command.Command;
+import io.objectio.meta.command.CommandLimits;
+import io.objectio.meta.command.LogCommand;
+import io.objectio.meta.command.LogEntryCodec;
 import io.objectio.protocol.meta.Condition;
 import io.objectio.protocol.meta.Extent;
 import io.objectio.protocol.meta.MetaError;
@@ -18,6 +21,7 @@ import io.objectio.protocol.meta.WrittenBlob;
 import io.objectio.protocol.meta.WrittenBody;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Objects whose commits were lost with the end of the log are taken in again from what the disks know; nothing else is. */
@@ -68,6 +72,20 @@ class ForgottenTest {
         });
         assertThat(driver.lookup(bucket, "c")).isInstanceOf(MetaResponse.ObjectFound.class);
         assertThat(mayBeForgotten(shared.blob())).isFalse();
+    }
+
+    @Test
+    void anUploadOfThousandsOfPartsIsTakenIn() {
+        WrittenBody body = driver.body(Stream.generate(() -> blob(driver.nextBlob(), 8)).limit(2_500).toArray(WrittenBlob[]::new));
+        CommitObject object = new CommitObject(bucket, new io.objectio.common.id.ObjectKey("a"), StateDriver.head(20_000, "a"), body,
+                Condition.NONE);
+        loseTheEndOfTheLog();
+        Command adopt = new Command.AdoptObjects(List.of(), List.of(object));
+
+        driver.lead(adopt);
+
+        assertThat(driver.lookup(bucket, "a")).isInstanceOf(MetaResponse.ObjectFound.class);
+        assertThat(LogEntryCodec.size(LogCommand.of(StateDriver.START, adopt))).isLessThan(CommandLimits.MAX_BYTES);
     }
 
     @Test
