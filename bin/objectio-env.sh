@@ -122,8 +122,10 @@ run_java() { # $1: name of the program, then more flags, its main class and its 
     program=$1
     shift
     # Java tells a full disk from a broken one only by the text of the error, which must not be translated.
-    [ -z "${LC_ALL:-}" ] || export LC_CTYPE="$LC_ALL"
-    unset LC_ALL
+    if [ -n "${LC_ALL:-}" ]; then
+        export LANG="$LC_ALL"
+        unset LC_ALL LC_CTYPE LC_NUMERIC LC_TIME LC_COLLATE LC_MONETARY LC_PAPER LC_NAME LC_ADDRESS LC_TELEPHONE LC_MEASUREMENT LC_IDENTIFICATION
+    fi
     export LC_MESSAGES=C
     IFS='
 ' # of all white space only this divides flags: the path of this folder may have blanks

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * FAILED_BY_ORDER   failed, for this cause                            an operator or a test; such a disk is not probed
  * VANISHED          away                                              the path leads nowhere or elsewhere
  * RETURNED          not away, held as suspect                         the very files that are held open are at the path again, perhaps not all
- * SPACE_LOW         full                                              free space at the reserve, or ENOSPC
+ * SPACE_LOW         full                                              free space at the reserve, a shard that would reach into it, or ENOSPC
  * SPACE_BACK        not full
  * SLOW              suspect                                           against the disks of the whole cluster
  * QUICK             not slow

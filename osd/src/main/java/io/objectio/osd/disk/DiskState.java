@@ -10,7 +10,7 @@ public enum DiskState {
     FAILED,
     /** Its directory is gone or is another one; nothing is served until it is back. */
     AWAY,
-    /** Free space is at the reserve: no new shards; reads and deletes go on. */
+    /** Free space is at the reserve, or so near that a shard did not fit: no new shards; reads and deletes go on. */
     FULL,
     /** Is being emptied by an operator: no new shards; reads and deletes go on. */
     DRAINING;

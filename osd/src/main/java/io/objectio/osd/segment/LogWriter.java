@@ -5,6 +5,7 @@ import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskEvent;
 import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIoException;
+import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.index.ReplayPosition;
 import io.objectio.osd.segment.LogQueue.Waiting;
@@ -109,13 +110,18 @@ public final class LogWriter implements AutoCloseable {
     private void writeUntilClosed() {
         while (!queue.isClosed() || !queue.isEmpty()) {
             try {
-                runOnce(markDue || rollDue ? config.idleMark().toMillis() : IDLE_MILLIS);
+                runOnce(marksNow() || rollDue ? config.idleMark().toMillis() : IDLE_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 breakOff("the writer was interrupted");
                 return;
             }
         }
+    }
+
+    /** After ENOSPC the mark waits for space or the next group: for its sake segment after segment would be begun, each taking what is left. */
+    private boolean marksNow() {
+        return markDue && (current.isPresent() || health.state() != DiskState.FULL);
     }
 
     /** Cuts the open segment to what it holds. */
@@ -138,10 +144,10 @@ public final class LogWriter implements AutoCloseable {
         Optional<Waiting> first = queue.poll(waitMillis);
         workingSince = ticker.nanos();
         try {
-            if (first.isEmpty() && !markDue && rollDue) {
+            if (first.isEmpty() && !marksNow() && rollDue) {
                 rollNow();
             }
-            if (first.isEmpty() && (!markDue || queue.isClosed())) {
+            if (first.isEmpty() && (!marksNow() || queue.isClosed())) {
                 return;
             }
             if (broken.isPresent()) {
@@ -256,8 +262,6 @@ public final class LogWriter implements AutoCloseable {
 
     /** Out of space cuts the group back and goes on when there is space; away is not written; anything else is the end of this log's writes. */
     private void ioFailed(DiskIoException failure) {
-        // The next group carries the mark. For its own sake segment after segment would be begun, each taking what space is left.
-        markDue = false;
         if (failure.kind() == DiskIoException.Kind.NOT_FOUND && !present.getAsBoolean()) {
             answerAll(new LogOutcome.Refused(String.valueOf(failure.getMessage())));
             return;

@@ -94,9 +94,9 @@ final class SegmentMaker {
                 make(nextBytes);
                 return segment;
             }
-            segment.letGo();
             nextBytes = Math.max(nextBytes, GroupHeader.align(groupBytes) + SegmentHeader.GROUPS_AT);
             make(nextBytes);
+            remove(segment);
         }
     }
 
@@ -121,13 +121,17 @@ final class SegmentMaker {
         make(minBytes);
         next.hurry();
         if (unused.isPresent()) {
-            try {
-                segments.remove(unused.get().sequence());
-            } finally {
-                unused.get().letGo();
-            }
+            remove(unused.get());
         }
         return false;
+    }
+
+    private void remove(Segment unused) throws DiskIoException {
+        try {
+            segments.remove(unused.sequence());
+        } finally {
+            unused.letGo();
+        }
     }
 
     /** Waits for the next segment; empty if it could not be made. */

@@ -102,6 +102,11 @@ public final class ShardLog implements AutoCloseable {
 
     private boolean isClosed(long segment) { return segment < firstOpen(); }
 
+    /** What the segment in use and one that is ready still have room for. */
+    public long unwrittenBytes() {
+        return segments.totalBytes() - segments.bytesBefore(firstOpen()) - writer.currentBytes();
+    }
+
     /** The writer is done with all segments before this one. */
     public long firstOpen() {
         return Math.max(maker.firstSequence(), writer.currentSegment());

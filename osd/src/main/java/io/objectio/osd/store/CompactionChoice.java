@@ -11,6 +11,7 @@ final class CompactionChoice {
     /** Less is not worth a sync and an unlink, unless nothing has to be copied. */
     static final long MIN_GAIN_BYTES = 256 << 10;
 
+    private static final long FOR_TOMBSTONES = 512 << 10;
     private static final long MIN_DELETED_ROWS = 10_000;
     private static final int ROWS_WRITTEN_FOR_ONE = 10;
     private static final int BYTES_MOVED_FOR_ONE = 10;
@@ -34,6 +35,12 @@ final class CompactionChoice {
                 .filter(one -> Math.min(one.deadBytes(), died.applyAsLong(one.segment())) >= Math.max(MIN_GAIN_BYTES,
                         one.fileBytes() / PARTS_FOR_ONE_DEAD))
                 .max(Comparator.comparingDouble(one -> (double) one.deadBytes() / one.fileBytes())).map(SegmentFigures::segment);
+    }
+
+    /** Those whose copies would take the last room and give nothing back. Some is left for tombstones: deletions are the only way out then. */
+    static List<Long> withoutRoom(List<SegmentFigures> segments, long roomBytes) {
+        return segments.stream().filter(one -> one.liveBytes() + one.tombstoneBytes() > Math.max(0, roomBytes - FOR_TOMBSTONES))
+                .map(SegmentFigures::segment).toList();
     }
 
     /** Whether nobody will soon miss what compaction could give back. */

@@ -10,6 +10,7 @@ import io.objectio.osd.index.IndexException;
 import io.objectio.osd.segment.CopyPace;
 import io.objectio.osd.segment.SegmentCompactor;
 import io.objectio.osd.segment.ShardLog;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -94,13 +95,13 @@ final class CompactionRunner {
         if (skipped || (idle && atRest) || !health.state().takesDeletes() || !busy.compareAndSet(false, true)) {
             return;
         }
-        Optional<CompletableFuture<Boolean>> begun = pool.submit(() -> look(idle, putOff, inNeed), _ -> false);
+        Optional<CompletableFuture<Boolean>> begun = pool.submit(() -> look(idle, putOff, inNeed, freeBytes), _ -> false);
         if (begun.isEmpty()) {
             busy.set(false);
         }
     }
 
-    private boolean look(boolean idle, boolean putOff, boolean inNeed) {
+    private boolean look(boolean idle, boolean putOff, boolean inNeed, long freeBytes) {
         try {
             if (!shardLog.use().counted()) {
                 count();
@@ -111,9 +112,13 @@ final class CompactionRunner {
             }
             forgetMended();
             List<SegmentFigures> closed = figures();
-            Optional<Long> segment = CompactionChoice.choose(closed, passedOver);
+            Set<Long> leftOut = new HashSet<>(passedOver);
+            if (inNeed) {
+                leftOut.addAll(CompactionChoice.withoutRoom(closed, freeBytes + shardLog.unwrittenBytes()));
+            }
+            Optional<Long> segment = CompactionChoice.choose(closed, leftOut);
             Optional<Long> dear = inNeed && segment.isEmpty()
-                    ? CompactionChoice.chooseInNeed(closed, passedOver, shardLog.use()::diedBytes)
+                    ? CompactionChoice.chooseInNeed(closed, leftOut, shardLog.use()::diedBytes)
                     : Optional.empty();
             ticksToSkip.set(segment.isPresent() || dear.isPresent() ? 0 : CompactionChoice.ticksToSkip(closed.size()));
             if (segment.isPresent()) {

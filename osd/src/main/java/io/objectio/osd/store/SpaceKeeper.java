@@ -67,7 +67,7 @@ final class SpaceKeeper {
         }
     }
 
-    private boolean hasRoomFor(long bytes) { return bytes <= SpaceLedger.most(space.totalBytes(), space.freeBytes(), reserveBytes()); }
+    private boolean hasRoomFor(long bytes) { return bytes <= space.freeBytes() - reserveBytes(); }
 
     boolean promise(long bytes) {
         if (!hasRoomFor(bytes)) {

@@ -32,8 +32,10 @@ class NoSpaceLeftTest extends CompactingStoreFixture {
 
         LongStream.range(1, 600).forEach(number -> delete(full, LongStream.of(number)));
 
+        long most = full.stats().logBytes();
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             pass(full, 10);
+            disk.space(100L << 20, (200 << 10) + Math.max(0, most - full.stats().logBytes()));
             assertThat(full.stats().logBytes()).isLessThan(600L * LENGTH / 3);
         });
         assertReads(full, 0);
@@ -86,5 +88,23 @@ class NoSpaceLeftTest extends CompactingStoreFixture {
         });
         disk.space(2000L << 20, 120L << 20);
         Ticks.until(store, DiskState.HEALTHY);
+    }
+
+    @Test
+    @DisplayName("D7: compaction begins no copy that would take the room which deletions need")
+    void copiesNothingThatDoesNotFit() throws DiskRefused {
+        DiskStore store = open();
+        put(store, 0, 600);
+        delete(store, LongStream.range(0, 600).filter(number -> number % 3 != 0));
+        store.close();
+        disk.space(100L << 20, 200 << 10);
+        disk.noSpaceBeyond(200 << 10);
+        DiskStore full = open();
+        long before = disk.changes();
+
+        pass(full, 20);
+
+        assertThat(full.segments()).anyMatch(one -> one.liveBytes() > 500_000 && one.deadBytes() > one.liveBytes());
+        assertThat(disk.changes() - before).isLessThan(30);
     }
 }
