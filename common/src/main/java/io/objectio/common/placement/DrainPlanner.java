@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** Where the shards of disks go that are to be emptied, before it is done: the same choices that the leader will make. Pure. */
+/** Where the shards of disks go that are to be emptied, before it is done: much as the leader will choose. Pure. */
 public final class DrainPlanner {
     /** A slot that goes to another disk; without one there is none for it. fits: that disk has room for it beside the slots before. */
     public record Move(PgId pg, int slot, DiskId from, Optional<DiskId> to, boolean fits) {}

@@ -103,7 +103,7 @@ public final class PgChooser {
     private List<List<Choice>> withFullOnes(ClusterMap map, DiskHealth health, Predicate<PgRow> allowed) {
         if (map.full().size() > 2 * DRAWN) {
             List<List<Choice>> some = judged(Stream.concat(map.open().stream(), drawn(map.pgs())).toList(), map, health, allowed);
-            if (some.subList(0, READ_ONLY).stream().anyMatch(choices -> !choices.isEmpty())) {
+            if (some.subList(0, SILENT).stream().anyMatch(choices -> !choices.isEmpty())) {
                 return some;
             }
         }

@@ -127,11 +127,12 @@ final class MovePlanning {
     /** Good shards that would stand better elsewhere; only where nothing more urgent begins. */
     private List<Command> better(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, BiPredicate<PgRow, Integer> complete,
             Set<SlotMove> wanted, MoveTargets targets) {
-        int room = MAX_GOOD - (int) map.pgs().stream().filter(pg -> advances(map, pg, losses)).count();
+        int room = MAX_GOOD - (int) map.pgs().stream().filter(pg -> advances(map, pg)).count();
         List<Command> commands = new ArrayList<>();
         SpreadBounds bounds = new SpreadBounds(map);
         for (SlotMove move : wanted) {
-            boolean can = map.pg(move.pg()).filter(pg -> !pg.moving()).isPresent() && move.stage(map, bounds) == SlotMove.Stage.WAITING;
+            boolean can = map.pg(move.pg()).filter(pg -> !pg.moving() && readable(map, pg)).isPresent()
+                    && move.stage(map, bounds) == SlotMove.Stage.WAITING;
             if (can && commands.size() < room && commands.stream().noneMatch(begun -> of(begun, move.pg())) && targets.takeIfItFits(move)) {
                 map.pg(move.pg()).ifPresent(
                         pg -> commands.add(new Command.BeginMove(pg.id(), move.slot(), move.from(), move.to(), pg.epoch())));
@@ -148,7 +149,7 @@ final class MovePlanning {
                     && losses.apply(pg).stream().allMatch(loss -> loss.pairs() == 0 && loss.garbage() == 0);
             for (int index = 0; index < pg.slots().size() && commands.size() < room && !pg.moving(); index++) {
                 DiskId at = pg.slots().get(index).current();
-                if (map.there(at)) {
+                if (map.there(at) && readable(map, pg)) {
                     Optional<DiskId> target = bounds.misplaced(pg, index, at)
                             ? targets.takeWithRoom(pg, index)
                             : empty && bounds.crowded(pg, index, at) && complete.test(pg, index)
@@ -165,11 +166,15 @@ final class MovePlanning {
         return commands;
     }
 
-    /** Not so of a group that has a blob which cannot be read, or whose shards wait at a FULL disk: that may last for good. */
-    private static boolean advances(ClusterMap map, PgRow pg, Function<PgRow, List<GroupLoss>> losses) {
+    /** Not so where its shards wait at a FULL disk, or too few of its disks are there: that may last for good. */
+    private static boolean advances(ClusterMap map, PgRow pg) {
         return pg.slots().stream()
                 .anyMatch(slot -> slot.moving() && (map.writable(slot.current()) || slot.previous().filter(map::there).isEmpty()))
-                && losses.apply(pg).stream().noneMatch(loss -> loss.gone() > pg.scheme().m() && (loss.pairs() > 0 || loss.garbage() > 0));
+                && readable(map, pg);
+    }
+
+    private static boolean readable(ClusterMap map, PgRow pg) {
+        return pg.slots().stream().filter(slot -> map.there(slot.previous().orElse(slot.current()))).count() >= pg.scheme().k();
     }
 
     private static boolean of(Command begun, PgId pg) { return begun instanceof Command.BeginMove move && move.pg().equals(pg); }

@@ -66,6 +66,8 @@ final class ScrubAdmin {
     /** Blobs that are not what was committed, by the last word of each disk that came at once. */
     long wrongBlobs() {
         ClusterMap map = reads.view(cache::map).join();
+        // A disk that is gone counts until its slots have moved.
+        wrongBlobs.entrySet().removeIf(one -> one.getValue() == 0 || map.pgs().stream().noneMatch(pg -> pg.names(one.getKey())));
         DiskCalls quick = new DiskCalls(calls.rpc(), GLANCE);
         List<CompletableFuture<Void>> asked = map.disks().stream()
                 .map(disk -> quick.ask(map, new ControlScrub(disk.id(), ScrubOrder.STATUS)).thenAccept(answer -> {
@@ -74,7 +76,6 @@ final class ScrubAdmin {
                     }
                 })).toList();
         asked.forEach(CompletableFuture::join);
-        wrongBlobs.keySet().removeIf(disk -> map.disk(disk).isEmpty());
         return wrongBlobs.values().stream().mapToLong(Long::longValue).sum();
     }
 

@@ -4,6 +4,7 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowBatch;
 import io.objectio.meta.store.RowCursor;
@@ -111,7 +112,8 @@ final class CountCatalog {
     /** As {@link GroupLoss#needsSettled}, of any blob of the group. */
     static boolean needsSettled(Rows rows, PgRow pg, int slot) {
         ClusterMap map = PlacementCatalog.mapOf(rows, pg);
-        return losses(rows, pg.id()).stream().anyMatch(loss -> loss.judged(map, pg).needsSettled(pg, slot));
+        SpreadBounds bounds = new SpreadBounds(map);
+        return losses(rows, pg.id()).stream().anyMatch(loss -> loss.judged(map, bounds, pg).needsSettled(pg, slot));
     }
 
     static Counts read(Rows rows, ClusterMap map) {

@@ -12,6 +12,7 @@ import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RebalancePlan;
 import io.objectio.meta.command.RepairSettings;
@@ -147,13 +148,15 @@ public final class MetaReader implements AutoCloseable {
 
     /** What the blobs of a group lack, judged by the disks as this map has them. */
     public List<GroupLoss> losses(ClusterMap map, PgRow pg) {
-        return CountCatalog.losses(view, pg.id()).stream().map(loss -> loss.judged(map, pg)).toList();
+        SpreadBounds bounds = new SpreadBounds(map);
+        return CountCatalog.losses(view, pg.id()).stream().map(loss -> loss.judged(map, bounds, pg)).toList();
     }
 
     /** The same of all groups that have blobs. */
     public Map<PgId, List<GroupLoss>> losses(ClusterMap map) {
+        SpreadBounds bounds = new SpreadBounds(map);
         return CountCatalog.losses(view, map).stream().collect(Collectors.groupingBy(Loss::pg,
-                Collectors.mapping(loss -> loss.judged(map, map.pg(loss.pg()).orElseThrow()), Collectors.toList())));
+                Collectors.mapping(loss -> loss.judged(map, bounds, map.pg(loss.pg()).orElseThrow()), Collectors.toList())));
     }
 
     public ShardSpread spread(ClusterMap map) { return new ShardSpread(view, map); }

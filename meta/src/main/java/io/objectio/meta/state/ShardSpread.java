@@ -38,7 +38,7 @@ public final class ShardSpread {
 
     /** So many shards of objects have to move at least: they are on stand-ins, or a failure domain holds more than could be spared. */
     public long misplacedShards() {
-        return losses.stream().mapToLong(loss -> Math.max(loss.judged(map, group(loss.pg())).elsewhere(), excess(loss))
+        return losses.stream().mapToLong(loss -> Math.max(loss.judged(map, bounds, group(loss.pg())).elsewhere(), excess(loss))
                 * (loss.sum().blobs() - loss.sum().garbage())).sum();
     }
 

@@ -9,7 +9,7 @@ import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.placement.SpreadBound;
-import io.objectio.common.placement.TargetPlanner;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
 import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.FieldWriter;
@@ -79,12 +79,12 @@ public record Slots(int missing, int settled, List<At> elsewhere) {
     }
 
     /** Is a shard gone or due to leave its stand-in, and does a disk that has none of the good ones take shards? Repair may still find that disk unfit. */
-    boolean placeable(ClusterMap map, PgRow pg, int gone) {
+    boolean placeable(ClusterMap map, SpreadBounds bounds, PgRow pg, int gone) {
         boolean due = gone != 0 || elsewhere.stream().anyMatch(at -> map.writable(pg.slots().get(at.slot()).current())
                 || map.disk(at.disk()).filter(disk -> disk.state() == DiskState.DRAINING).isPresent());
         return due
                 ? free(map, pg, gone).findAny().isPresent()
-                : elsewhere.stream().anyMatch(at -> canBeSpread(map, pg, at));
+                : elsewhere.stream().anyMatch(at -> canBeSpread(map, bounds.of(pg.scheme()), pg, at));
     }
 
     private Stream<DiskRow> free(ClusterMap map, PgRow pg, int gone) {
@@ -93,8 +93,7 @@ public record Slots(int missing, int settled, List<At> elsewhere) {
     }
 
     /** Has the failure domain of a stand-in more of the shards than can be spared, while another could take one? */
-    private boolean canBeSpread(ClusterMap map, PgRow pg, At at) {
-        SpreadBound bound = TargetPlanner.bound(map, pg.scheme());
+    private boolean canBeSpread(ClusterMap map, SpreadBound bound, PgRow pg, At at) {
         List<DiskRow> others = IntStream.range(0, pg.slots().size()).filter(index -> index != at.slot())
                 .mapToObj(index -> map.disk(home(pg, index))).flatMap(Optional::stream).toList();
         return map.disk(at.disk()).filter(disk -> !bound.allows(others, disk)).isPresent()

@@ -54,7 +54,6 @@ class MovePlanningTest {
     private List<PgRow> otherGroups = List.of();
     private Set<PgId> full = Set.of();
     private int gone = 1;
-    private int goneOfOthers;
     private long free = 1000;
     private int objects = 10;
     private boolean complete;
@@ -72,7 +71,7 @@ class MovePlanningTest {
         PgRow group = new PgRow(PG, CodingScheme.RS_4_2, EPOCH, slots);
         return planning.plan(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks,
                 Stream.concat(Stream.of(group), otherGroups.stream()).toList(), full),
-                pg -> List.of(new GroupLoss(pg.id().equals(PG) ? gone : goneOfOthers, 0, 0, -1, objects, 0, true)), (_, _) -> complete,
+                _ -> List.of(new GroupLoss(gone, 0, 0, -1, objects, 0, true)), (_, _) -> complete,
                 wanted,
                 new MoveTargets.Sizes(_ -> free, _ -> 1), removes, seconds * SECOND);
     }
@@ -402,15 +401,16 @@ class MovePlanningTest {
 
     @ParameterizedTest
     @CsvSource({"HEALTHY, 0, 0", "FULL, 0, 1", "HEALTHY, 3, 1"})
-    @DisplayName("a rebalance waits for eight moves, but not for those that stand at a full disk or a lost object")
-    void movesThatCannotGoOnHoldNoOthersUp(DiskState target, int lacking, int begun) {
+    @DisplayName("a rebalance waits for eight moves, but not for those that stand at a full disk or lack too many disks")
+    void movesThatCannotGoOnHoldNoOthersUp(DiskState target, int lost, int begun) {
+        // The others name every disk that takes shards, so they have none to turn to.
         slots.set(2, Slot.moving(disk(3), disk(7)));
+        slots.set(5, Slot.of(disk(8)));
+        List.of(0, 1, 3).subList(0, lost).forEach(index -> slots.set(index, Slot.moving(Slot.NOWHERE, slots.get(index).current())));
         otherGroups = moreGroups(8);
-        goneOfOthers = lacking;
-        slots.set(2, Slot.of(disk(7)));
+        slots.clear();
+        IntStream.of(1, 2, 7, 4, 5, 6).forEach(number -> slots.add(Slot.of(disk(number))));
         states.putAll(Map.of(3, DiskState.DRAINING, 6, DiskState.FULL, 7, target));
-        // So that they have no other disk to turn to.
-        otherGroups = otherGroups.stream().map(pg -> pg.with(5, Slot.of(disk(8)), EPOCH)).toList();
         wanted = Set.of(new SlotMove(PG, 5, disk(6), disk(8)));
 
         assertThat(plan(0)).hasSize(begun).allMatch(Command.BeginMove.class::isInstance);

@@ -10,6 +10,7 @@ import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.command.Command;
 import io.objectio.protocol.meta.Mutation;
 import java.util.List;
@@ -24,7 +25,7 @@ class LossTest {
     private GroupLoss withShardOn(int disk) { return withShardOn(disk, driver.reading(MetaReader::map)); }
 
     private static GroupLoss withShardOn(int disk, ClusterMap map) {
-        return new Loss(PG, new Slots(0, 0, List.of(new Slots.At(0, disk(disk), LIFE))), BlobSum.NONE).judged(map,
+        return new Loss(PG, new Slots(0, 0, List.of(new Slots.At(0, disk(disk), LIFE))), BlobSum.NONE).judged(map, new SpreadBounds(map),
                 map.pg(PG).orElseThrow());
     }
 

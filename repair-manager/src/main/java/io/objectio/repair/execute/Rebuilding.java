@@ -282,7 +282,9 @@ final class Rebuilding {
                 }
                 case TargetResult.Failed failed -> {
                     // What was read in vain counts all the same.
-                    gate.refund(place.disk(), Math.max(0, length - result.bytesRead() / scheme.k()));
+                    if (failed.reason() == Reason.TOO_FEW_SOURCES) {
+                        gate.refund(place.disk(), Math.max(0, length - result.bytesRead() / scheme.k()));
+                    }
                     yield new Made(outcome(plan, failed, result.faults()), List::of, damaged(result), silent(result.faults()));
                 }
             };
