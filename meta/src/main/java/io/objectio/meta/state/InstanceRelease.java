@@ -1,7 +1,6 @@
 package io.objectio.meta.state;
 
 import io.objectio.common.id.InstanceId;
-import io.objectio.meta.command.CommandLimits;
 import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowBatch;
 import io.objectio.meta.store.RowCursor;
@@ -17,9 +16,6 @@ import java.util.Optional;
 final class InstanceRelease {
     /** Rows that a step looks at besides those it deletes. */
     private static final int MAX_PARTS_PER_STEP = 1_000;
-
-    /** To let go of a blob that is shared reads all extents of its instance, and the command may have read ten thousand parts before. */
-    private static final int MAX_ROWS_READ = CommandLimits.MAX_ROWS_READ - 500;
 
     private InstanceRelease() {}
 
@@ -80,7 +76,7 @@ final class InstanceRelease {
         byte[] prefix = Keys.instance(instance);
         try (RowCursor cursor = step.rows().cursor(Family.EXTENTS, prefix, Keys.behind(prefix))) {
             for (; cursor.valid(); cursor.next()) {
-                if (!step.hasRoom() || step.rows().rowsRead() > MAX_ROWS_READ) {
+                if (!step.hasRoomToRelease()) {
                     return false;
                 }
                 Extent extent = BlobCatalog.extent(cursor.key(), cursor.value());

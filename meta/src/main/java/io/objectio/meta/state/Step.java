@@ -1,5 +1,6 @@
 package io.objectio.meta.state;
 
+import io.objectio.meta.command.CommandLimits;
 import io.objectio.meta.store.RowBatch;
 import java.time.Instant;
 
@@ -15,6 +16,11 @@ record Step(RowBatch rows, Instant time, int generation, long before) {
      * DeleteObjects of 100 keys writes besides.
      */
     private static final long ROWS_BEFORE_TASK = 500;
+
+    /** To let go of a shared blob reads all extents of its instance, up to some three thousand; and an upload may have read ten thousand parts before. */
+    private static final long READ_BEFORE_TASK = CommandLimits.MAX_ROWS_READ - 3_500;
+
+    boolean hasRoomToRelease() { return hasRoom() && rows.rowsRead() < READ_BEFORE_TASK; }
 
     boolean hasRoom() { return before + rows.rowsWritten() < ROWS_BEFORE_TASK; }
 }

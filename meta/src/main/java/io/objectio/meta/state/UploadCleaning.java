@@ -33,7 +33,7 @@ final class UploadCleaning {
         byte[] prefix = Keys.parts(bucket, key, uploadId);
         try (RowCursor cursor = rows.cursor(Family.PARTS, prefix, Keys.behind(prefix))) {
             for (; cursor.valid(); cursor.next()) {
-                if (!step.hasRoom()) {
+                if (!step.hasRoomToRelease()) {
                     return false;
                 }
                 int number = UploadCatalog.partNumber(cursor.key());

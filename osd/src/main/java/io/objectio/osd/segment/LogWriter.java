@@ -5,7 +5,6 @@ import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskEvent;
 import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIoException;
-import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.index.ReplayPosition;
 import io.objectio.osd.segment.LogQueue.Waiting;
@@ -121,7 +120,7 @@ public final class LogWriter implements AutoCloseable {
 
     /** After ENOSPC the mark waits for space or the next group: for its sake segment after segment would be begun, each taking what is left. */
     private boolean marksNow() {
-        return markDue && (current.isPresent() || health.state() != DiskState.FULL);
+        return markDue && broken.isEmpty() && (current.isPresent() || health.state().takesShards());
     }
 
     /** Cuts the open segment to what it holds. */
@@ -229,6 +228,7 @@ public final class LogWriter implements AutoCloseable {
             current = Optional.of(next);
             currentSegment = next.sequence();
             offset = SegmentHeader.GROUPS_AT;
+            currentBytes = offset;
         }
         Segment segment = current.get();
         ByteBuffer[] buffers = group.finish(nextGroup, segment.seed(), offset);

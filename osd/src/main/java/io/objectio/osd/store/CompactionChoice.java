@@ -39,7 +39,8 @@ final class CompactionChoice {
 
     /** Those whose copies would take the last room and give nothing back. Some is left for tombstones: deletions are the only way out then. */
     static List<Long> withoutRoom(List<SegmentFigures> segments, long roomBytes) {
-        return segments.stream().filter(one -> one.liveBytes() + one.tombstoneBytes() > Math.max(0, roomBytes - FOR_TOMBSTONES))
+        long most = Math.max(0, roomBytes - Math.min(FOR_TOMBSTONES, roomBytes / 2));
+        return segments.stream().filter(one -> one.liveBytes() + one.tombstoneBytes() > most)
                 .map(SegmentFigures::segment).toList();
     }
 

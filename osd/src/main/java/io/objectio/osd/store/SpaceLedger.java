@@ -13,11 +13,11 @@ public final class SpaceLedger {
 
     private AtomicLong of(long device) { return promised.computeIfAbsent(device, _ -> new AtomicLong()); }
 
-    /** Promises bytes, or not: then nothing changes. Promises are bounded, and never reach into the reserve. */
+    /** Promises bytes, or not: then nothing changes. Promises beside others are bounded, and none may reach into the reserve. */
     boolean promise(long device, long bytes, long totalBytes, long freeBytes, long reserveBytes) {
         long most = Math.min(Math.max(totalBytes / 100 * PROMISED_PERCENT, MIN_PROMISES), freeBytes / 4);
         long after = of(device).addAndGet(bytes);
-        if (after > most || freeBytes - after < reserveBytes) {
+        if ((after > most && after > bytes) || freeBytes - after < reserveBytes) {
             of(device).addAndGet(-bytes);
             return false;
         }
