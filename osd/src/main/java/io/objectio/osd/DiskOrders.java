@@ -150,6 +150,7 @@ final class DiskOrders implements DiskControl, AutoCloseable {
         if (fault == null) {
             return;
         }
+        fault.end().cancel();
         log.info("fault switch is over osd={} disk={} fault={}", osd, disk, fault.kind());
         if (fault.kind().closes()) {
             disks.openHeld(fault.slot());
@@ -211,6 +212,10 @@ final class DiskOrders implements DiskControl, AutoCloseable {
         if (around.isPresent()) {
             return refused(path + " and the disk " + around.get().path() + " lie inside one another");
         }
+        // A call that hangs for a drill would hold up this thread, which is to end the drill.
+        if (faults.values().stream().anyMatch(fault -> fault.slot().path().equals(path))) {
+            return refused(path + " is in a drill: nothing was changed. Wait for its end, or give test fail-disk again with --duration 1s");
+        }
         return order.action() == OsdRequest.DiskAction.INIT ? init(order, path) : add(order, path);
     }
 
@@ -230,6 +235,7 @@ final class DiskOrders implements DiskControl, AutoCloseable {
             return new DiskControlled(order.disk(), true, "its OSD does not have it open");
         }
         DiskSlot slot = known.get();
+        disarm(order.disk());
         if (!held(slot)) {
             return busy(slot.path());
         }

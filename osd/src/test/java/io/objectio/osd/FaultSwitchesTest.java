@@ -3,6 +3,7 @@ package io.objectio.osd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.Incarnation;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.store.Shards;
 import io.objectio.protocol.meta.Mutation;
@@ -11,9 +12,11 @@ import io.objectio.protocol.osd.OsdRequest.DiskFault;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.DiskControlled;
 import io.objectio.protocol.rpc.RpcPeer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -123,6 +126,25 @@ class FaultSwitchesTest extends OsdNodeFixture {
             assertThat(fault(node, first, DiskFault.HANG, 1)).matches(DiskControlled::done);
             passUntil(() -> meta.told(Mutation.DiskCompared.class).stream().anyMatch(one -> one.disk().equals(first)));
             passUntil(() -> state(node, 0) == DiskState.HEALTHY);
+        }
+    }
+
+    private static DiskControlled order(OsdNode node, DiskId disk, Path path, OsdRequest.DiskAction action) throws Exception {
+        return (DiskControlled) node.handler()
+                .handle(new OsdRequest.ControlDisk(disk, path.toString(), action, Incarnation.of(1, 2), true, false),
+                        new RpcPeer(RpcPeer.Role.META, "meta1", 1))
+                .toCompletableFuture().get(20, TimeUnit.SECONDS);
+    }
+
+    @Test
+    @DisplayName("S78: a disk that hangs for a drill is not made anew, and its removal ends the drill")
+    void noOrderHangsWithADrill() throws Exception {
+        try (OsdNode node = startWithSwitches()) {
+            assertThat(fault(node, first, DiskFault.HANG, 3_600_000)).matches(DiskControlled::done);
+            assertThat(order(node, first, disk("a"), OsdRequest.DiskAction.FAIL)).matches(DiskControlled::done);
+
+            assertThat(order(node, first, disk("a"), OsdRequest.DiskAction.INIT).message()).contains("is in a drill");
+            assertThat(order(node, first, disk("a"), OsdRequest.DiskAction.REMOVE).message()).contains("may be unmounted");
         }
     }
 

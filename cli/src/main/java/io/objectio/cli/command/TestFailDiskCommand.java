@@ -43,6 +43,10 @@ final class TestFailDiskCommand implements Callable<Integer> {
         if (of == null) {
             throw new IllegalStateException("picocli lets no command run without its parameters");
         }
+        // On the wire no name stands for the whole OSD.
+        if (disk.isBlank()) {
+            throw new CliFailure(ErrorCode.USAGE, "DISK is empty: name one as osd disk-status shows it. For all of an OSD: test fail-osd");
+        }
         DiskChangePlan done = session
                 .ask(meta -> meta.ask(new AdminRequest.TestDiskFault(of, disk, mode, duration.toMillis()), DiskChangePlan.class));
         if (!done.refusal().isEmpty()) {

@@ -182,6 +182,7 @@ class DiskCommandsTest {
         for (String wrong : List.of("5", "-5m", "5 m", "five", "1h90m", "")) {
             assertThat(console.ask("test", "fail-disk", "osd1", "/dev/vdc", "--duration", wrong)).as(wrong).isEqualTo(2);
         }
+        assertThat(console.ask("test", "fail-disk", "osd1", "", "--duration", "1h")).as("no name is not all disks").isEqualTo(2);
         assertThat(console.ask("test", "fail-disk", "osd1", "/dev/vdc")).as("for how long must be said").isEqualTo(2);
     }
 
