@@ -43,7 +43,8 @@ sealed interface ObjectSlice {
         return first(map, found, from.map(ObjectCursor::blobs).orElse(0));
     }
 
-    private static Blobs first(ClusterMap map, MetaResponse.ObjectFound found, int firstNumber) {
+    /** Of the range that was looked up. */
+    static Blobs first(ClusterMap map, MetaResponse.ObjectFound found, int firstNumber) {
         Map<BlobId, BlobRow> untaken = new HashMap<>();
         found.blobs().forEach(row -> untaken.put(row.blob(), row));
         List<BlobRow> blobs = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.objectio.meta.service;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
+import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ObjectKey;
 import io.objectio.common.id.OsdId;
@@ -24,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What a pass looks at next, read from the rows. The cursor of a bucket is {@code k:} and the last key that is done, that of an OSD or disk
- * {@code b:PG:SESSION:COUNTER}, in hex, of the last blob. Stateless.
+ * What a pass looks at next, read from the rows. The cursor of a bucket is {@code k:} and the last key that is done, or
+ * {@code o:OFFSET:KEY} within a large object; that of an OSD or disk {@code b:PG:SESSION:COUNTER}, in hex, of the last blob. Stateless.
  */
 final class RepairPasses {
     static final int SLICE_BLOBS = 64;
@@ -69,23 +70,36 @@ final class RepairPasses {
         if (!(reader.answer(new MetaRequest.GetBucket(name)) instanceof MetaResponse.BucketFound(var bucket))) {
             return new Slice(List.of(), cursor, true);
         }
+        if (cursor.startsWith("o:")) {
+            String[] parts = cursor.split(":", 3);
+            return ofObject(reader, map, bucket.id(), parts[2], Long.parseLong(parts[1]));
+        }
         String after = cursor.startsWith("k:") ? cursor.substring(2) : "";
         if (!(reader.answer(new MetaRequest.ListObjects(bucket.id(), "", after, "", SLICE_KEYS)) instanceof MetaResponse.ObjectPage page)) {
             return new Slice(List.of(), cursor, true);
         }
         List<CheckedBlob> blobs = new ArrayList<>();
-        String last = after;
+        String reached = "k:" + after;
         for (MetaResponse.ListedObject object : page.objects()) {
-            if (blobs.size() >= SLICE_BLOBS) {
-                return new Slice(blobs, "k:" + last, false);
+            if (blobs.size() >= SLICE_BLOBS || reached.startsWith("o:")) {
+                return new Slice(blobs, reached, false);
             }
-            last = object.key();
-            if (reader.answer(new MetaRequest.Lookup(bucket.id(), new ObjectKey(object.key()),
-                    Optional.of(MetaRequest.ByteRange.ALL))) instanceof MetaResponse.ObjectFound found) {
-                WholeObject.of(reader, found).blobs().forEach(row -> blobs.add(whole(map, row)));
-            }
+            Slice first = ofObject(reader, map, bucket.id(), object.key(), 0);
+            blobs.addAll(first.blobs());
+            reached = first.cursor();
         }
-        return new Slice(blobs, "k:" + last, page.next().isEmpty());
+        return new Slice(blobs, reached, page.next().isEmpty() && reached.startsWith("k:"));
+    }
+
+    /** Of whatever has the key now: an object that took the place of another in between is too new to need a pass. */
+    private static Slice ofObject(MetaReader reader, ClusterMap map, BucketId bucket, String key, long offset) {
+        if (!(reader.answer(new MetaRequest.Lookup(bucket, new ObjectKey(key),
+                Optional.of(new MetaRequest.ByteRange(offset, Long.MAX_VALUE)))) instanceof MetaResponse.ObjectFound found)) {
+            return new Slice(List.of(), "k:" + key, false);
+        }
+        ObjectSlice.Blobs slice = ObjectSlice.first(map, found, 0);
+        return new Slice(slice.blobs().stream().map(row -> whole(map, row)).toList(),
+                slice.next().map(next -> "o:" + next.offset() + ":" + key).orElse("k:" + key), false);
     }
 
     private static Slice ofDisks(MetaReader reader, ClusterMap map, Set<DiskId> disks, String cursor) {

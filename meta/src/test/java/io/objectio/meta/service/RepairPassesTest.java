@@ -54,6 +54,21 @@ class RepairPassesTest {
     }
 
     @Test
+    @DisplayName("S31: a large object is no larger a task than others, or its report could not be sent")
+    void takesALargeObjectInSlices() {
+        BucketId large = driver.createBucket("large");
+        for (String key : List.of("a:1", "z")) {
+            driver.put(large, key, "etag", driver.body(
+                    IntStream.range(0, 60).mapToObj(_ -> StateDriver.blob(driver.nextBlob(), 64 << 20)).toArray(WrittenBlob[]::new)));
+        }
+        driver.put(large, "m", 10);
+        driver.put(large, "n", 0);
+
+        assertThat(passOver(new RepairScope.OfBucket("large"))).allSatisfy(slice -> assertThat(slice.blobs()).hasSizeLessThan(20))
+                .flatMap(RepairPasses.Slice::blobs).hasSize(121).doesNotHaveDuplicates();
+    }
+
+    @Test
     @DisplayName("S31: a pass over an OSD has the shards of both its disks, and no others")
     void keepsToItsOsd() {
         assertThat(passOver(new RepairScope.OfOsd(new OsdId("osd2")))).flatMap(RepairPasses.Slice::blobs).hasSize(BLOBS)
