@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 final class DamagedShards {
     /** What is more is found again when these are mended or gone. */
     private static final int MAX_REMEMBERED = 10_000;
+    /** In one command. */
+    private static final int MAX_FORGOTTEN = 256;
     private static final long LOOK_AGAIN_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long TRY_AGAIN_NANOS = Duration.ofMinutes(10).toNanos();
 
@@ -33,15 +35,30 @@ final class DamagedShards {
     private Set<Try> tried = Set.of();
     private OptionalLong lookedAt = OptionalLong.empty();
 
+    /** Is it time to look at the list again? */
+    boolean due(long now) {
+        if (lookedAt.isPresent() && now - lookedAt.getAsLong() < LOOK_AGAIN_NANOS) {
+            return false;
+        }
+        lookedAt = OptionalLong.of(now);
+        return true;
+    }
+
+    /** Listed shards that a move has made anew on another disk: their rows would hide damage there. Not before its end, as it may turn back. */
+    static Optional<KeepDamaged> outdated(MetaReader reader, ClusterMap map) {
+        Set<ShardId> current = reader.damagedBlobs(map).stream().flatMap(blob -> blob.shards().stream()).map(DamagedShard::shard)
+                .collect(Collectors.toSet());
+        List<ShardId> moved = reader.damagedShards(MAX_REMEMBERED).stream().map(DamagedShard::shard)
+                .filter(shard -> !current.contains(shard) && map.pg(shard.pg()).filter(pg -> !pg.moving()).isPresent())
+                .limit(MAX_FORGOTTEN).toList();
+        return moved.isEmpty() ? Optional.empty() : Optional.of(new KeepDamaged(List.of(), moved));
+    }
+
     /**
      * All shards of the listed blobs of which something has changed, once: a disk that is back may have what was lacking, and where one shard could not be
      * made, more are damaged than is known.
      */
     List<ShardId> toTryAgain(MetaReader reader, ClusterMap map, long now) {
-        if (lookedAt.isPresent() && now - lookedAt.getAsLong() < LOOK_AGAIN_NANOS) {
-            return List.of();
-        }
-        lookedAt = OptionalLong.of(now);
         List<DamagedBlob> listed = reader.damagedBlobs(map).stream().filter(DamagedBlob::worthReading).toList();
         Set<Try> before = tried;
         tried = listed.stream().map(blob -> new Try(blob, now)).collect(Collectors.toSet());

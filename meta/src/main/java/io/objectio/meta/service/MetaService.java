@@ -351,6 +351,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                 initialised.complete(null);
             }
             rest.ended(leaderWork.idle(), ticker.nanos());
+            desk.reign();
             try (MetaReader reader = metaLog.read()) {
                 if (reader.initialised()) {
                     orphans.tick(!closed && metaLog.member().status().ready(), cache.map(reader), ticker.nanos());

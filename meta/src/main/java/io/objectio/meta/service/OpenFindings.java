@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Damage that was reported and that no check has settled: people see it as missing shards. A finding whose checks fail rests, and is tried again when its disk is there. One
- * thread at a time.
+ * Damage that was reported and that no check has settled: people see it as missing shards. A finding whose checks fail rests, and is tried again when its disk is there
+ * or its slot is elsewhere. One thread at a time.
  */
 final class OpenFindings {
     static final Duration REST = Duration.ofSeconds(30);
@@ -74,13 +74,17 @@ final class OpenFindings {
             DiskId disk = Objects.requireNonNull(open.get(shard)).disk();
             if (map.disk(disk).filter(row -> row.state() != DiskState.FAILED).isEmpty()) {
                 settle(shard);
-            } else if (map.there(disk) && woken.size() < MAX_WOKEN) {
+            } else if ((map.there(disk) || hasLeft(map, shard, disk)) && woken.size() < MAX_WOKEN) {
                 resting.remove(shard);
                 woken.add(shard);
             }
         }
         awake.addAll(woken);
         return woken;
+    }
+
+    private static boolean hasLeft(ClusterMap map, ShardId shard, DiskId disk) {
+        return map.pg(shard.pg()).filter(pg -> !pg.names(disk)).isPresent();
     }
 
     /** How many more shards the blob can lose, by the findings and the disks of its slots. Reads no rows, so it knows of no exceptions. */

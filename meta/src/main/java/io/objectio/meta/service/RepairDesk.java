@@ -105,7 +105,10 @@ final class RepairDesk {
         rates.limitIs(settings.bytesPerSecond());
         keepPasses(settings, now);
         ClusterMap map = look(reader, now);
-        hints.addAgain(damaged.toTryAgain(reader, map, now));
+        if (damaged.due(now)) {
+            hints.addAgain(damaged.toTryAgain(reader, map, now));
+            DamagedShards.outdated(reader, map).ifPresent(moved -> keep(moved, List.of()));
+        }
         findings.again(map, open.wake(map, now));
         List<RepairTask> tasks = settings.paused()
                 ? List.of()
@@ -212,8 +215,8 @@ final class RepairDesk {
         return losses.stream().filter(loss -> loss.gone() > 0 && loss.gone() <= group.scheme().m()).mapToLong(GroupLoss::pairs).sum();
     }
 
-    /** Another term: this node leads anew and knows nothing. */
-    private void reign() {
+    /** In another term this node knows nothing, and who waits for a check is told so. */
+    synchronized void reign() {
         long current = currentTerm.getAsLong();
         if (current != term) {
             term = current;
@@ -222,12 +225,13 @@ final class RepairDesk {
             hints.clear();
             open.clear();
             damaged.clear();
+            Stream.concat(asked.stream(), checks.values().stream()).filter(RepairChecks.Asked.class::isInstance)
+                    .forEach(one -> ((RepairChecks.Asked) one).answer().cancel(false));
+            asked.clear();
             checks.clear();
             passes.clear();
             firstSeen.clear();
             lookedAt = Long.MIN_VALUE;
-            asked.forEach(one -> one.answer().cancel(false));
-            asked.clear();
         }
     }
 

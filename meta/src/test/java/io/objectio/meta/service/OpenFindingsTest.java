@@ -8,8 +8,11 @@ import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
+import io.objectio.common.cluster.PgRow;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.ClusterId;
+import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.Incarnation;
@@ -58,6 +61,20 @@ class OpenFindingsTest {
         assertThat(open.wake(map(DiskState.HEALTHY), REST)).isEmpty();
         woken.forEach(open::settle);
         assertThat(open.wake(map(DiskState.HEALTHY), REST)).containsExactly(all.getLast());
+    }
+
+    @Test
+    void doesNotWaitForADiskThatItsSlotHasLeft() {
+        ShardId shard = resting(1);
+        assertThat(open.wake(withFirstSlotOn(DISK), REST)).isEmpty();
+        assertThat(open.wake(withFirstSlotOn(new DiskId(1, 2)), 2 * REST)).containsExactly(shard);
+    }
+
+    private static ClusterMap withFirstSlotOn(DiskId disk) {
+        ClusterMap away = map(DiskState.AWAY);
+        return new ClusterMap(away.cluster(), away.epoch(), away.osds(), away.disks(), List.of(new PgRow(new PgId(0, 1, 1),
+                CodingScheme.RS_4_2, away.epoch(),
+                IntStream.range(0, 6).mapToObj(index -> Slot.of(index == 0 ? disk : new DiskId(2, index))).toList())));
     }
 
     @Test
