@@ -50,9 +50,7 @@ final class RepairOrder {
             List<GroupLoss> lacking = losses.apply(group);
             int m = group.scheme().m();
             if (moving(group) && unfinished.test(group)) {
-                int worst = lacking.stream().filter(loss -> loss.pairs() > 0 || loss.garbage() > 0).mapToInt(GroupLoss::gone).max()
-                        .orElse(0);
-                found.add(new Candidate(new Work.Move(group.id()), m - worst,
+                found.add(new Candidate(new Work.Move(group.id()), m - worst(lacking, m),
                         lacking.stream().filter(loss -> loss.gone() > 0).mapToLong(GroupLoss::pairs).sum(), false));
             }
             lacking.stream().filter(GroupLoss::exceptions).collect(Collectors.groupingBy(GroupLoss::gone)).forEach(
@@ -63,6 +61,14 @@ final class RepairOrder {
         found.sort(Comparator.comparingInt(Candidate::spares).thenComparing(candidate -> !candidate.owned())
                 .thenComparingLong(candidate -> firstSeen.apply(candidate.work())).thenComparing(candidate -> candidate.work().pg()));
         return found;
+    }
+
+    /** A few blobs that are lost by their rows are a candidate of their own, and make the move of millions of others no more urgent. */
+    private static int worst(List<GroupLoss> lacking, int m) {
+        return lacking.stream().filter(loss -> loss.pairs() > 0 || loss.garbage() > 0)
+                .max(Comparator.<GroupLoss, Boolean>comparing(loss -> loss.gone() <= m || !loss.exceptions())
+                        .thenComparingInt(GroupLoss::gone))
+                .map(GroupLoss::gone).orElse(0);
     }
 
     static boolean moving(PgRow group) { return group.slots().stream().anyMatch(slot -> slot.moving()); }

@@ -38,7 +38,7 @@ public final class ShardSpread {
 
     /** So many shards of objects have to move at least: they are on stand-ins, or a failure domain holds more than could be spared. */
     public long misplacedShards() {
-        return losses.stream().mapToLong(loss -> Math.max(loss.judged(map, bounds, group(loss.pg())).elsewhere(), excess(loss))
+        return losses.stream().mapToLong(loss -> Math.max(onStandIns(loss), excess(loss))
                 * (loss.sum().blobs() - loss.sum().garbage())).sum();
     }
 
@@ -65,6 +65,14 @@ public final class ShardSpread {
             holdings.add(new LayoutCheck.Holding(pg, count, after -> pg.slots().size() - Integer.bitCount(alike.slots().gone(after, pg))));
         });
         return holdings;
+    }
+
+    /** Not those that are gone: they are missing. */
+    private long onStandIns(Loss loss) {
+        PgRow pg = group(loss.pg());
+        int gone = loss.slots().gone(map, pg);
+        return loss.slots().elsewhere().stream()
+                .filter(at -> (gone >>> at.slot() & 1) == 0 && !at.disk().equals(pg.slots().get(at.slot()).current())).count();
     }
 
     private long excess(Loss loss) {

@@ -69,6 +69,16 @@ class RepairOrderTest {
     }
 
     @Test
+    @DisplayName("R22: one lost blob does not put the drain of its group before what can lose no more; three failed disks do")
+    void lostBlobMakesNoMoveUrgent() {
+        Map<PgRow, List<GroupLoss>> groups = Map.of(group(1, true), List.of(loss(0, 0, 0, 1000, 0), loss(3, 3, 0, 1, 0)),
+                group(2, true), List.of(loss(2, 0, 0, 10, 0)), group(3, true), List.of(loss(3, 0, 0, 10, 0), loss(2, 0, 1, 1, 0)));
+
+        assertThat(work(candidates(groups, Map.of()))).filteredOn(Work.Move.class::isInstance).extracting(Work::pg)
+                .containsExactly(pg(3), pg(2), pg(1));
+    }
+
+    @Test
     void exceptionsAreWorkForEachNumberOfLackingShards() {
         Map<PgRow, List<GroupLoss>> groups = Map.of(group(1, false),
                 List.of(loss(1, 1, 0, 10, 0), loss(2, 2, 0, 3, 0), loss(0, 0, 1, 4, 0), loss(1, 0, 0, 99, 0), loss(2, 1, 1, 2, 0)));

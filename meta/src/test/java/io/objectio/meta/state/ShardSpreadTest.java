@@ -42,6 +42,14 @@ class ShardSpreadTest extends SlotFixture {
     }
 
     @Test
+    void shardOnAFailedStandInIsMissingAndNotMisplaced() {
+        put("harmless", B);
+        fail(7);
+
+        assertThat(spread(ShardSpread::misplacedShards)).isZero();
+    }
+
+    @Test
     void objectThatLacksAShardSurvivesNeitherTwoDisksNorAnotherHost() {
         lost(first, A);
 
