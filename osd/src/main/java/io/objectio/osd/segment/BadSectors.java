@@ -40,6 +40,9 @@ public final class BadSectors {
     /** Another pass begins. */
     void begin() { pass++; }
 
+    /** The segment is removed. */
+    void forget(long segment) { failed.keySet().removeIf(page -> page.segment() == segment); }
+
     int count() { return failed.size(); }
 
     /** As the segment's file reads, but for pages that are known to be bad. */

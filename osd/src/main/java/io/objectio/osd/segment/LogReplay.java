@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  *   that they were synced                                by themselves are applied
  * bad bytes, and no good group after them               a torn tail: never acknowledged, cut
  * the same with a bad sector in them                    cut, and damage too: it may have been acknowledged
+ * groups are missing                                   damage, unless a compaction's checkpoint follows: the index was being made anew at a crash
  * </pre>
  *
  * <p>A group is written only after the one before it was synced, so each good group carries the mark for all before it; the last one's is in
@@ -56,6 +57,8 @@ public final class LogReplay {
     private final boolean gapsAreFine;
     private final BadSectors badSectors;
     private final List<LogDamage> damage = new ArrayList<>();
+    /** That part of the damage which a compaction would explain. */
+    private final List<LogDamage> gaps = new ArrayList<>();
     private final List<Doubt> doubts = new ArrayList<>();
     private final List<Long> visited = new ArrayList<>();
     private long replayed;
@@ -150,8 +153,9 @@ public final class LogReplay {
         }
         doubts.clear();
         if (sequence > expectedGroup && damage.size() == damageBefore && !gapsAreFine) {
-            damage.add(new LogDamage(group.segment(), group.offset(), 0, Optional.empty(),
+            gaps.add(new LogDamage(group.segment(), group.offset(), 0, Optional.empty(),
                     "groups " + expectedGroup + " to " + (sequence - 1) + " are missing"));
+            damage.add(gaps.getLast());
         }
         expectedGroup = sequence + 1;
         List<LogDamage> bad = new ArrayList<>(group.bad());
@@ -172,6 +176,8 @@ public final class LogReplay {
             RecordHeader header = record.header();
             nextSequence = Math.max(nextSequence, header.sequence() + 1);
             if (header.type() == RecordType.CHECKPOINT) {
+                damage.removeAll(gaps);
+                gaps.clear();
                 continue;
             }
             replayed++;

@@ -93,8 +93,10 @@ public final class SegmentCompactor {
         try {
             Optional<Segment> held = segments.hold(sequence);
             if (held.isEmpty()) {
-                return Optional
-                        .of(new Result.Skipped(segments.isKnown(sequence) ? "both headers are bad" : "there is no segment " + sequence));
+                // Without a good header nothing in it can be read, by a replay neither.
+                return segments.isKnown(sequence)
+                        ? byIndex(sequence, (shard, _) -> Optional.of(new Result.Damaged(shard)))
+                        : Optional.of(new Result.Skipped("there is no segment " + sequence));
             }
             try (SegmentScanner scanner = new SegmentScanner(held.get(), badSectors::read)) {
                 return seemsDead && !mayStillHide(sequence, sequence) && table.totals().shardCount() * ROW_BYTES < scanner.end()
@@ -136,11 +138,20 @@ public final class SegmentCompactor {
     }
 
     private Optional<Result> copyByIndex(long sequence, SegmentScanner scanner) throws DiskIoException, IndexException {
+        return byIndex(sequence, (shard, entry) -> copy(scanner, shard, entry));
+    }
+
+    private interface RowStep {
+        Optional<Result> take(ShardId shard, IndexEntry entry) throws DiskIoException;
+    }
+
+    /** For each row that points into the segment. */
+    private Optional<Result> byIndex(long sequence, RowStep step) throws DiskIoException, IndexException {
         List<Map.Entry<ShardId, IndexEntry>> page = table.list(Optional.empty(), PAGE_ROWS);
         while (!page.isEmpty()) {
             for (Map.Entry<ShardId, IndexEntry> row : page) {
                 Optional<Result> ended = row.getValue().segment() == sequence
-                        ? copy(scanner, row.getKey(), row.getValue())
+                        ? step.take(row.getKey(), row.getValue())
                         : Optional.empty();
                 if (ended.isPresent()) {
                     return ended;

@@ -4,11 +4,13 @@ import io.objectio.common.checksum.Crc;
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.index.IndexEntry;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -30,6 +32,9 @@ public final class SegmentUse {
     private final Map<Long, Long> died = new HashMap<>();
     /** Segment to (segment of the first writing to bytes). */
     private final Map<Long, TreeMap<Long, Long>> tombstones = new HashMap<>();
+    /** Entries that ended uncounted since the last page, and during that one: a page may have been listed before the index knew. */
+    private Set<IndexEntry> goneLately = new HashSet<>();
+    private Set<IndexEntry> goneBefore = Set.of();
     /** The sum of live. */
     private long allLive;
     private Optional<ShardId> countedTo = Optional.empty();
@@ -49,6 +54,8 @@ public final class SegmentUse {
         if (before.isPresent() && follows(shard, before.get())) {
             add(before.get().segment(), -recordBytes(before.get()));
             died.merge(before.get().segment(), recordBytes(before.get()), Long::sum);
+        } else {
+            before.ifPresent(goneLately::add);
         }
         if (after.isPresent() && follows(shard, after.get())) {
             add(after.get());
@@ -70,12 +77,15 @@ public final class SegmentUse {
             return;
         }
         for (Map.Entry<ShardId, IndexEntry> row : page) {
-            if (row.getValue().segment() < firstOfThisStart) {
+            if (row.getValue().segment() < firstOfThisStart && !goneLately.contains(row.getValue())
+                    && !goneBefore.contains(row.getValue())) {
                 add(row.getValue());
             }
             countedTo = Optional.of(row.getKey());
         }
         counted = last;
+        goneBefore = last ? Set.of() : goneLately;
+        goneLately = new HashSet<>();
     }
 
     /** Where counting goes on: behind this shard. */

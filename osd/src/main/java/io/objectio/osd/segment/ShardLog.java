@@ -95,6 +95,7 @@ public final class ShardLog implements AutoCloseable {
                     use.counted() && use.liveBytes(segment) == 0);
             if (result instanceof SegmentCompactor.Result.Done) {
                 use.gone(segment);
+                badSectors.forget(segment);
             }
             return result;
         }

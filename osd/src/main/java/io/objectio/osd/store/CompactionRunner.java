@@ -38,6 +38,8 @@ final class CompactionRunner {
     /** A segment in use of the least size with less in it is not ended. With more, four times as much of the next one is written in advance, which an end gives back. */
     private static final long MIN_ROLL_BYTES = 1 << 20;
     private static final int RETRY_TICKS = 60;
+    /** What could not be read may have been a fault that has passed, and a segment that stays keeps all later tombstones. */
+    private static final int FORGET_TICKS = 60 * RETRY_TICKS;
     /** How much faster it goes on a full disk. */
     private static final int FULL_TIMES = 4;
 
@@ -53,9 +55,9 @@ final class CompactionRunner {
     private int idleTicks;
     /** Segments that could not be compacted: others come first, and these are tried again later, unless they are one of the two below. */
     private final Set<Long> passedOver = ConcurrentHashMap.newKeySet();
-    /** Segments with more than a few bad sectors: they stay until the disk is opened anew. */
+    /** Segments with more than a few bad sectors: left alone for up to an hour. */
     private final Set<Long> unreadable = ConcurrentHashMap.newKeySet();
-    /** Segments that are not read again before this shard of theirs is replaced or deleted. */
+    /** Segments that are left alone as long, or until this shard of theirs is replaced or deleted. */
     private final Map<Long, ShardId> damaged = new ConcurrentHashMap<>();
     private int ticks;
     private final AtomicInteger ticksToSkip = new AtomicInteger();
@@ -76,7 +78,11 @@ final class CompactionRunner {
 
     /** Begins what is due, unless something runs or the disk takes no writes. */
     void tick(long now, long freeBytes, long reserveBytes) {
-        if (++ticks % RETRY_TICKS == 0) {
+        if (++ticks % FORGET_TICKS == 0) {
+            unreadable.clear();
+            damaged.clear();
+        }
+        if (ticks % RETRY_TICKS == 0) {
             passedOver.removeIf(segment -> !unreadable.contains(segment) && !damaged.containsKey(segment));
             atRest = false;
         }

@@ -115,6 +115,21 @@ class DamagedSegmentTest {
     }
 
     @Test
+    void goesWithoutAHeaderOnceItsShardsAreReplaced() throws Exception {
+        LogHarness harness = reopened(written);
+        harness.group(put(8));
+        harness.log().checkpoint();
+        flip(harness, 20);
+        flip(harness, SegmentHeader.BYTES + 20);
+        harness = reopened(harness);
+        for (long number : LIVE) {
+            assertThat(compact(harness)).isInstanceOf(Result.Damaged.class);
+            replace(harness, number);
+        }
+        assertCompacted(harness, "no row points into it");
+    }
+
+    @Test
     void goesAtTheSecondTryWithABadSectorUnderWhatIsDead() throws Exception {
         LogHarness harness = reopened(written);
         harness.disk.spoil(FILE, SegmentHeader.GROUPS_AT + PAGE);
@@ -130,6 +145,22 @@ class DamagedSegmentTest {
         assertThat(compact(harness)).isEqualTo(new Result.Damaged(Shards.id(3)));
         harness.disk.mend();
         assertCompacted(harness, "once the cable is mended");
+    }
+
+    @Test
+    void compactedSegmentIsNoDamageForAnIndexThatIsHalfMade() throws Exception {
+        LogHarness early = written.copyWithoutIndex();
+        early.disk.unlink(FILE);
+        early.open();
+        early.log().checkpoint();
+        LogHarness late = reopened(written);
+        late.group(put(8));
+        LogHarness lacking = early.withDiskOf(late);
+        lacking.disk.unlink(FILE);
+        assertThat(lacking.open().damage()).as("removed by somebody else").hasSize(1);
+
+        assertThat(compact(late)).isInstanceOf(Result.Done.class);
+        assertThat(early.withDiskOf(late).open().damage()).isEmpty();
     }
 
     @Test

@@ -72,6 +72,11 @@ final class LogHarness {
         return new LogHarness(disk.copy(), indexes.copy(), otherSeed);
     }
 
+    /** This index, which may be behind, beside the log of the other. */
+    LogHarness withDiskOf(LogHarness other) {
+        return new LogHarness(other.disk.copy(), indexes.copy(), seed);
+    }
+
     LogHarness copyWithoutIndex() { return new LogHarness(disk.copy(), new MemoryIndexes(), seed); }
 
     LogReplay.Result open() throws DiskIoException, IndexException {

@@ -203,6 +203,8 @@ class SpaceComesBackTest extends CompactingStoreFixture {
         assertThat(store.segments()).extracting(SegmentFigures::segment).contains(bad);
         assertThat(store.stats().logBytes()).isLessThan(10L << 20);
         disk.noFault();
+        pass(store, 3600);
+        assertThat(store.segments()).as("an hour after the fault has passed").extracting(SegmentFigures::segment).doesNotContain(bad);
         for (long number = 0; number < 900; number += 10) {
             assertReads(store, number);
         }
