@@ -4,6 +4,7 @@ import io.objectio.common.time.Clock;
 import io.objectio.common.time.Scheduler;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.store.DiskStore;
+import io.objectio.protocol.osd.OsdRequest.ScrubOrder;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * from     event                        to       action
  * new      the disk's note              idle, or running if a pass was under way when the process ended
- * idle     order, schedule, missed too  running  on from the cursor, or a new pass
+ * idle     order, schedule, missed too  running  on from the cursor, or a new pass; an order is noted
  * running  order to stop                idle     cursor noted
  * running  shards and headers checked   idle     pass counted, noted
  * running  the disk is AWAY or FAILED   running  waits, asks again every ten seconds
@@ -75,7 +76,17 @@ final class DiskScrub {
         });
     }
 
-    synchronized void start() {
+    /** Notes it on the disk too. False if that takes no notes now. */
+    synchronized boolean carryOut(ScrubOrder order) {
+        switch (order) {
+            case START -> start();
+            case STOP -> stop();
+            case STATUS -> throw new IllegalArgumentException("a question is no order");
+        }
+        return loaded && !closed && usable() && keep().getNow(true);
+    }
+
+    private synchronized void start() {
         if (loaded && !closed && !state.wanted()) {
             state = state.started(around.clock().now());
             log.info("scrub before=idle after=running disk={} shards={}", store.identity().disk(), state.shards());
@@ -84,12 +95,11 @@ final class DiskScrub {
     }
 
     /** The pass ends after the shard that is being read. */
-    synchronized void stop() {
+    private void stop() {
         if (loaded && state.wanted()) {
             lookedAt = around.clock().now();
             state = state.stopped(lookedAt);
             log.info("scrub before=running after=idle disk={} cause=\"by order\" shards={}", store.identity().disk(), state.shards());
-            CompletableFuture<Boolean> _ = keep();
         }
     }
 

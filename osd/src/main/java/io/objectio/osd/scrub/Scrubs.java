@@ -28,6 +28,8 @@ public final class Scrubs implements ScrubControl, AutoCloseable {
     private final Disks disks;
     private final DiskScrub.Surroundings around;
     private final Map<DiskId, DiskScrub> scrubs = new ConcurrentHashMap<>();
+    /** The last orders for disks that could not note them: one that had FAILED is opened anew, and begins with its note. */
+    private final Map<DiskId, ScrubOrder> unnoted = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     public Scrubs(Disks disks, ScrubSettings settings, Findings findings, BlobCheck blobs, ScrubWatch watch, Clock clock, Ticker ticker,
@@ -39,7 +41,7 @@ public final class Scrubs implements ScrubControl, AutoCloseable {
     /** Once a second: takes in disks that were opened, lets go of those that were closed, starts what is due. */
     public void tick() {
         if (!closed) {
-            disks.open().forEach(store -> of(store).tick());
+            disks.open().forEach(this::tick);
             scrubs.forEach((disk, scrub) -> {
                 if (!disks.open().contains(scrub.store()) && scrubs.remove(disk, scrub)) {
                     CompletableFuture<Void> _ = scrub.close();
@@ -48,15 +50,20 @@ public final class Scrubs implements ScrubControl, AutoCloseable {
         }
     }
 
+    private void tick(DiskStore store) {
+        DiskScrub scrub = of(store);
+        scrub.tick();
+        if (scrub.usable()) {
+            unnoted.computeIfPresent(store.identity().disk(), (_, order) -> scrub.carryOut(order) ? null : order);
+        }
+    }
+
     @Override
     public CompletableFuture<ScrubStatus> control(DiskStore store, ScrubOrder order) {
         DiskScrub scrub = of(store);
         return scrub.load().thenApply(_ -> {
-            switch (order) {
-                case START -> scrub.start();
-                case STOP -> scrub.stop();
-                case STATUS -> {
-                }
+            if (order != ScrubOrder.STATUS) {
+                unnoted.compute(store.identity().disk(), (_, _) -> scrub.carryOut(order) ? null : order);
             }
             return scrub.status();
         });

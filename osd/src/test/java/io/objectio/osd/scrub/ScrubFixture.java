@@ -42,6 +42,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Timeout;
 
@@ -68,19 +69,22 @@ abstract class ScrubFixture {
     /** Whether the OSD has the disk open. */
     final AtomicBoolean served = new AtomicBoolean(true);
 
-    private record Only(DiskStore store, AtomicBoolean served) implements Disks {
+    /** What it has open in place of the first store. */
+    final AtomicReference<Optional<DiskStore>> reopened = new AtomicReference<>(Optional.empty());
+
+    private record Only(DiskStore store, AtomicBoolean served, AtomicReference<Optional<DiskStore>> reopened) implements Disks {
         @Override
         public Optional<DiskStore> find(DiskId disk) { return Optional.of(store); }
 
         @Override
-        public List<DiskStore> open() { return served.get() ? List.of(store) : List.of(); }
+        public List<DiskStore> open() { return served.get() ? List.of(reopened.get().orElse(store)) : List.of(); }
 
         @Override
         public boolean isAway(DiskId disk) { return false; }
     }
 
     Scrubs scrubs(DiskStore store, long bytesPerSecond, Schedule... schedules) {
-        return new Scrubs(new Only(store, served), new ScrubSettings(bytesPerSecond, wholeBlobs, List.of(schedules)),
+        return new Scrubs(new Only(store, served, reopened), new ScrubSettings(bytesPerSecond, wholeBlobs, List.of(schedules)),
                 (_, shards) -> {
                     found.addAll(shards);
                     return taken;

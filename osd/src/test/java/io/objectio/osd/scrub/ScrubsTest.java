@@ -167,6 +167,40 @@ class ScrubsTest extends ScrubFixture {
     }
 
     @Test
+    void anOrderOutlivesAKill() throws Exception {
+        MemoryStore store = memoryStore();
+        IntStream.range(0, 100).forEach(i -> store.put(Shards.put(Shards.id(i), Shards.bytes(i, 65_536))).join());
+        time.gateAfter(0);
+        try (Scrubs scrubs = scrubs(store, 1 << 20)) {
+            order(scrubs, store, ScrubOrder.START);
+            assertThat(ScrubState.decode(store.notes.getOrDefault(DiskScrub.NOTE, Bytes.empty()))).get().matches(ScrubState::wanted);
+            time.open();
+        }
+    }
+
+    @Test
+    void anOrderForAFailedDiskHoldsWhenThatIsOpenedAnew() throws Exception {
+        MemoryStore failed = memoryStore();
+        failed.state = DiskState.FAILED;
+        try (Scrubs scrubs = scrubs(failed, 1 << 20)) {
+            time.gateAfter(0);
+            order(scrubs, failed, ScrubOrder.START);
+            served.set(false);
+            scrubs.tick();
+            time.open();
+
+            MemoryStore again = memoryStore();
+            put(again, 1, 100);
+            reopened.set(Optional.of(again));
+            served.set(true);
+            scrubs.tick();
+            assertThat(awaitEnd(scrubs, again).passes()).isOne();
+            scrubs.tick();
+            assertThat(awaitEnd(scrubs, again).passes()).isOne();
+        }
+    }
+
+    @Test
     void waitsForADiskThatIsAwayAndSaysSo() throws Exception {
         MemoryStore store = memoryStore();
         put(store, 1, 100);
