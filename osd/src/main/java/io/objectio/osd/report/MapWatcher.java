@@ -8,6 +8,7 @@ import io.objectio.osd.service.WriteFence;
 import io.objectio.protocol.client.MetaChannel;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Keeps the map fresh: asks, meta holds the question until there is a newer map, and is asked again. One question at a time. */
@@ -48,14 +49,13 @@ final class MapWatcher {
                 fence.mapIs(map);
             }
             boolean held = failure == null && ticker.nanos() - sent >= timings.retry().toNanos();
-            if (news) {
-                onNewMap.run();
-            }
-            if (news || held) {
+            try {
+                if (news) {
+                    onNewMap.run();
+                }
+            } finally {
                 // not from this stack: with a server in the same process answers may come at once
-                scheduler.schedule(java.time.Duration.ZERO, this::ask);
-            } else {
-                scheduler.schedule(timings.retry(), this::ask);
+                scheduler.schedule(news || held ? Duration.ZERO : timings.retry(), this::ask);
             }
         });
     }

@@ -306,11 +306,8 @@ public final class MetaReporter implements AutoCloseable {
             }
             beating = true;
         }
-        changes.send();
-        lost.send();
         long sent = ticker.nanos();
-        MetaRequest heartbeat = new MetaRequest.Heartbeat(self.osd(), DiskReports.of(disks, self.osd(), fence.map()));
-        MetaChannel.then(meta.ask(heartbeat, MetaResponse.HeartbeatSeen.class, timings.callDeadline()), (seen, _) -> {
+        MetaChannel.then(sendBeat(), (seen, _) -> {
             boolean forgotten = seen != null && !seen.known();
             synchronized (this) {
                 beating = false;
@@ -331,6 +328,19 @@ public final class MetaReporter implements AutoCloseable {
             compareWhatIsFailedThereOnly();
             seen.condemned().forEach(sweep::sweep);
         });
+    }
+
+    /** A fault in here costs one heartbeat, not all later ones. */
+    private CompletableFuture<MetaResponse.HeartbeatSeen> sendBeat() {
+        try {
+            changes.send();
+            lost.send();
+            return meta.ask(new MetaRequest.Heartbeat(self.osd(), DiskReports.of(disks, self.osd(), fence.map())),
+                    MetaResponse.HeartbeatSeen.class, timings.callDeadline());
+        } catch (RuntimeException e) {
+            log.error("heartbeat not sent osd={}", self.osd(), e);
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     /** Says nothing more; answers still on their way change nothing. The scheduler and the network client stay their owner's. */

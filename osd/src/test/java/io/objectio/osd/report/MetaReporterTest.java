@@ -49,12 +49,18 @@ class MetaReporterTest {
     private final FakeMeta meta = new FakeMeta();
     private final MemoryStore store = new MemoryStore(DISK, OSD, Path.of("/d1"));
     private final List<DiskStore> open = new ArrayList<>(List.of(store));
+    private boolean broken;
     private final Disks disks = new Disks() {
         @Override
         public Optional<DiskStore> find(DiskId disk) { return open.stream().filter(one -> one.identity().disk().equals(disk)).findFirst(); }
 
         @Override
-        public List<DiskStore> open() { return open; }
+        public List<DiskStore> open() {
+            if (broken) {
+                throw new IllegalStateException("a fault of the program");
+            }
+            return open;
+        }
 
         @Override
         public boolean isAway(DiskId disk) { return false; }
@@ -84,6 +90,16 @@ class MetaReporterTest {
         pass(9);
         assertThat(meta.heartbeats).hasSize(4);
         assertThat(meta.told).hasSize(1);
+    }
+
+    @Test
+    void aFaultOfTheProgramCostsOneHeartbeat() {
+        reporter.start();
+        broken = true;
+        pass(3);
+        broken = false;
+        pass(6);
+        assertThat(meta.heartbeats).hasSize(3);
     }
 
     @Test
