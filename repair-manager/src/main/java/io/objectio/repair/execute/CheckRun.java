@@ -111,7 +111,7 @@ final class CheckRun implements TaskRun {
         Map<ShardId, Rebuilding.Made> made = rebuilding.run(plans, rows.group().scheme(), task.spares() <= 0);
         Set<ShardId> placed = Placing.tell(tools.meta(), map, plans, made, rows);
         // Not of those that failed: the checks of two damaged shards would call for each other for ever.
-        bad.addAll(Placing.reportDamaged(tools.meta(),
+        bad.addAll(Placing.reportDamaged(tools.meta(), map, rows,
                 made.values().stream().filter(one -> one.outcome() instanceof Outcome.Durable).toList()));
         for (BlobPlan plan : plans) {
             Optional.ofNullable(asked.get(plan.blob().row().blob())).filter(blob -> !rebuilding.wasRemoved(blob.blob()))

@@ -113,7 +113,7 @@ final class ExceptionsRun implements TaskRun {
             throws OutOfReachException, InterruptedException {
         Map<ShardId, Rebuilding.Made> made = rebuilding.run(plans, page.group().scheme(), task.spares() <= 0);
         Set<ShardId> taken = Placing.tell(tools.meta(), map, plans, made, page);
-        Set<ShardId> damaged = Placing.reportDamaged(tools.meta(), made.values());
+        Set<ShardId> damaged = Placing.reportDamaged(tools.meta(), map, page, made.values());
         new Completed(map, page.group(), damaged, taken).count(plans, tools.figures());
         told += taken.size();
         for (BlobPlan plan : plans) {

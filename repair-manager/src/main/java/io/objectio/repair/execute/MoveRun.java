@@ -130,7 +130,7 @@ final class MoveRun implements TaskRun {
         PgRow group = page.group();
         Set<ShardId> told = new HashSet<>(Placing.tell(tools.meta(), map, plans, made, page));
         rebuilt += told.size();
-        Set<ShardId> damaged = Placing.reportDamaged(tools.meta(), made.values());
+        Set<ShardId> damaged = Placing.reportDamaged(tools.meta(), map, page, made.values());
         HoldUps holdUps = new HoldUps(tools, map, group, made);
         holdUps.lookForBadSectors(task.lease());
         boolean advanced = false;

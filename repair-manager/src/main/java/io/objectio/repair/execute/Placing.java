@@ -70,12 +70,20 @@ final class Placing {
         return taken;
     }
 
-    /** Returns them. */
-    static Set<ShardId> reportDamaged(MetaDoor meta, Collection<Rebuilding.Made> made) throws OutOfReachException, InterruptedException {
+    /** Sources that were damaged, or absent where meta counts on them: shards are also looked for where they only might be. Returns them. */
+    static Set<ShardId> reportDamaged(MetaDoor meta, ClusterMap map, MetaResponse.RepairBlobs rows, Collection<Rebuilding.Made> made)
+            throws OutOfReachException, InterruptedException {
         Set<Finding> damaged = new LinkedHashSet<>();
         made.forEach(one -> damaged.addAll(one.damaged()));
+        damaged.removeIf(finding -> finding.kind() == Finding.Kind.MISSING && !(map.there(finding.disk()) && isItsPlace(rows, finding)));
         meta.report(List.copyOf(damaged));
         return damaged.stream().map(Finding::shard).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean isItsPlace(MetaResponse.RepairBlobs rows, Finding finding) {
+        return rows.blobs().stream().filter(blob -> blob.row().blob().equals(finding.shard().blob()))
+                .flatMap(blob -> RepairPlanner.place(rows.group(), blob, finding.shard().index()).stream())
+                .anyMatch(finding.disk()::equals);
     }
 
     private static Optional<Mutation.ShardPlaced> placed(ClusterMap map, BlobPlan plan, BlobPlan.Target target, long lossesSeen) {

@@ -321,8 +321,9 @@ final class Rebuilding {
     private static List<Finding> damaged(RebuildResult result) {
         List<Finding> damaged = new ArrayList<>(0);
         for (SourceFault fault : result.faults()) {
-            if (fault.kind() == RebuildResult.Kind.CORRUPT) {
-                damaged.add(new Finding(new ShardId(result.pg(), result.blob(), fault.index()), fault.disk(), Finding.Kind.CORRUPT));
+            if (fault.kind() == RebuildResult.Kind.CORRUPT || fault.kind() == RebuildResult.Kind.ABSENT) {
+                damaged.add(new Finding(new ShardId(result.pg(), result.blob(), fault.index()), fault.disk(),
+                        fault.kind() == RebuildResult.Kind.CORRUPT ? Finding.Kind.CORRUPT : Finding.Kind.MISSING));
             }
         }
         return damaged;

@@ -368,6 +368,10 @@ final class FakeCluster implements Rpc {
                 .forEach(
                         source -> faults
                                 .add(new RebuildResult.SourceFault(source.index(), source.disk(), RebuildResult.Kind.UNREACHABLE, "cut")));
+        wanted.sources().stream()
+                .filter(source -> check(source.disk(), new ShardId(PG, wanted.blob(), source.index())) instanceof ShardCheck.Missing)
+                .forEach(source -> faults
+                        .add(new RebuildResult.SourceFault(source.index(), source.disk(), RebuildResult.Kind.ABSENT, "none")));
         List<TargetResult> results = new ArrayList<>();
         for (RebuildBlob.Place target : wanted.targets()) {
             ShardId shard = new ShardId(wanted.pg(), wanted.blob(), target.index());

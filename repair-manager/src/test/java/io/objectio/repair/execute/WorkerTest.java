@@ -13,6 +13,7 @@ import io.objectio.common.id.NodeId;
 import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Ticker;
 import io.objectio.protocol.meta.RepairReport;
+import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.meta.RepairTask.CheckedBlob;
 import io.objectio.repair.budget.RepairConfig;
 import java.time.Duration;
@@ -76,6 +77,18 @@ class WorkerTest {
         assertThat(cluster.lacking()).isEmpty();
         assertThat(cluster.problems).isEmpty();
         assertThat(cluster.shardsRead).isEqualTo(4_000);
+    }
+
+    @Test
+    @DisplayName("R9: a source that a rebuild finds absent is made anew too, and no disk is blamed for what it is only about to get")
+    void reportsAnAbsentSource() throws Exception {
+        FakeCluster cluster = filled(1, 0, 10);
+        cluster.on(FakeCluster.disk(1)).remove(new ShardId(FakeCluster.PG, FakeCluster.blob(4), 0));
+        cluster.lose(3, 7);
+
+        new MoveRun(new RepairTask.Move(1, 1, FakeCluster.PG), cluster.tools()).run();
+
+        assertThat(cluster.doubted).containsExactly(new RepairTask.CheckedBlob(FakeCluster.PG, FakeCluster.blob(4), List.of(0)));
     }
 
     @ParameterizedTest
