@@ -92,8 +92,7 @@ public record ClusterStatusView(AdminResponse.ClusterStatus status) implements V
             }
         }
         parts.add(Units.count(status.lost()) + " lost");
-        long counted = status.missing().stream().mapToLong(Long::longValue).sum() + status.lost();
-        return String.join(", ", parts) + (counted > status.objects() ? " (each part counts)" : "");
+        return String.join(", ", parts) + (Problem.countsParts(status) ? " (each part counts)" : "");
     }
 
     @Override

@@ -40,7 +40,7 @@ record Problem(boolean urgent, String what, String next) {
         nearlyFull(status).ifPresent(problems::add);
         if (status.exposed() > 0) {
             problems.add(new Problem(false,
-                    "Too many shards of " + Units.counted(status.exposed(), "object")
+                    "Too many shards of " + objects(status.exposed(), status)
                             + " share a host, rack or datacenter: without it there would be too few to read.",
                     "repair spreads them as soon as other disks take shards: objectio-cli repair status; before you stop anything: cluster ok-to-stop"));
         }
@@ -77,6 +77,15 @@ record Problem(boolean urgent, String what, String next) {
                 .add(new Problem(false, "Shards that nobody owns keep their space: " + why + ".", "objectio-cli gc status")));
     }
 
+    /** Redundancy is counted by blobs and their owners, so a large object counts once for each of its parts. */
+    static boolean countsParts(ClusterStatus status) {
+        return status.missing().stream().mapToLong(Long::longValue).sum() + status.lost() > status.objects();
+    }
+
+    private static String objects(long count, ClusterStatus status) {
+        return Units.counted(count, "object") + (!countsParts(status) ? "" : count == 1 ? " or part of one" : " or parts of objects");
+    }
+
     private static boolean isUp(ClusterStatus status, Disk disk) {
         return status.osds().stream().anyMatch(osd -> osd.id().equals(disk.osd()) && osd.state() == OsdState.UP);
     }
@@ -84,7 +93,7 @@ record Problem(boolean urgent, String what, String next) {
     private static Optional<Problem> lost(ClusterStatus status) {
         return status.lost() == 0
                 ? Optional.empty()
-                : Optional.of(new Problem(true, "Too few shards are left to read " + Units.counted(status.lost(), "object") + ".",
+                : Optional.of(new Problem(true, "Too few shards are left to read " + objects(status.lost(), status) + ".",
                         "bring disks and OSDs back that are away, before anything else; which objects: objectio-cli repair lost"));
     }
 
@@ -208,7 +217,7 @@ record Problem(boolean urgent, String what, String next) {
         return lacking == 0
                 ? Optional.empty()
                 : Optional.of(new Problem(false,
-                        "Shards of " + Units.counted(lacking, "object") + " are missing; " + (status.lost() > 0 ? "these" : "everything")
+                        "Shards of " + objects(lacking, status) + " are missing; " + (status.lost() > 0 ? "these" : "everything")
                                 + " can be read.",
                         "they are rebuilt " + whenRepaired(status) + ": objectio-cli repair status --watch"));
     }

@@ -103,7 +103,7 @@ class ClusterStatusTest {
 
         assertThat(status(cluster(osds().osds(), eightDisks(DiskState.FAILED), true, List.of(1500L, 20L, 3L), 0))).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "4 things need a look", "osd3 is DOWN with 2 disks, last seen 5m ago.",
-                "Disk /d8 of osd4 is FAILED (I/O error).", "Shards of 23 objects are missing; everything can be read.",
+                "Disk /d8 of osd4 is FAILED (I/O error).", "Shards of 23 objects or parts of objects are missing; everything can be read.",
                 "Objects are written with five of their six shards: 5 disks take shards").doesNotContain("/d5", "/d6");
         assertThat(console.ask("cluster", "status", "-o", "json")).isEqualTo(8);
         assertThat(console.out).contains("\"health\" : \"DEGRADED\"", "\"next\" : \"start it again (systemctl start objectio-osd@osd3)");
@@ -152,7 +152,8 @@ class ClusterStatusTest {
 
         assertThat(status(cluster(osds().osds(), eightDisks(DiskState.FAILED), true, List.of(1500L, 20L, 3L), 0, true, Optional.empty())))
                 .isEqualTo(8);
-        assertThat(console.out).contains("Shards of 23 objects are missing", "5 things need a look").doesNotContain("by themselves");
+        assertThat(console.out).contains("Shards of 23 objects or parts of objects are missing", "5 things need a look")
+                .doesNotContain("by themselves");
 
         assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 0, false,
                 Optional.of("the metadata is of generation 2")))).isEqualTo(8);
@@ -167,7 +168,7 @@ class ClusterStatusTest {
     @DisplayName("red is what clients feel: objects that cannot be read (exit 9), or writes that are refused")
     void clusterStatusIsRedWhereClientsFeelIt() {
         assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 1))).isEqualTo(9);
-        assertThat(console.out).contains("Health:     RED, clients feel it: see below", "Too few shards are left to read 1 object.");
+        assertThat(console.out).contains("Health:     RED, clients feel it: see below", "Too few shards are left to read 1 object or part of one.");
         assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY).subList(0, 4), true, List.of(1500L, 0L, 0L), 0))).isEqualTo(8);
         assertThat(console.out).contains("RED", "Writes are refused: 4 disks take shards");
     }
@@ -225,7 +226,7 @@ class ClusterStatusTest {
     @Test
     void objectsThatWouldNotSurviveAHostAreNotWell() {
         assertThat(statusOfWellNodes(0, false, 0, 30)).isEqualTo(8);
-        assertThat(console.out).contains("YELLOW", "Too many shards of 30 objects share a host", "cluster ok-to-stop");
+        assertThat(console.out).contains("YELLOW", "Too many shards of 30 objects or parts of objects share a host", "cluster ok-to-stop");
     }
 
     @Test
