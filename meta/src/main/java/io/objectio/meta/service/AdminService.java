@@ -82,7 +82,8 @@ final class AdminService implements AutoCloseable {
         this.scrubAdmin = new ScrubAdmin(reads, cache, around.rpc());
         this.repairAdmin = new RepairAdmin(reads, cache, metaLog, desk, new ObjectNames(reads, cache, around.rpc()), this::noRepairManager);
         this.layout = new LayoutAdmin(metaLog, reads, cache, heartbeats, diskAdministration,
-                new TopologyAdmin(metaLog, cache, desk, GroupStatus.SILENT_MILLIS), repairAdmin::status, this::disk, around.diskNeeded());
+                new TopologyAdmin(metaLog, cache, desk, heartbeats, GroupStatus.SILENT_MILLIS), repairAdmin::status, this::disk,
+                around.diskNeeded());
     }
 
     CompletionStage<Message> handle(AdminRequest request, RpcPeer peer) {

@@ -23,7 +23,12 @@ final class MoveTargets {
     record Sizes(ToLongFunction<DiskRow> free, ToLongFunction<PgId> slotBytes) {
         /** A slot of the group, beside so many other bytes. */
         boolean fits(PgId pg, DiskRow disk, long beside) {
-            return free.applyAsLong(disk) - slotBytes.applyAsLong(pg) - beside >= KEPT_FREE * disk.capacityBytes();
+            return slotBytes.applyAsLong(pg) + beside <= room(disk);
+        }
+
+        /** Bytes that moves may bring to it; may be negative. */
+        long room(DiskRow disk) {
+            return free.applyAsLong(disk) - (long) Math.ceil(KEPT_FREE * disk.capacityBytes());
         }
     }
 

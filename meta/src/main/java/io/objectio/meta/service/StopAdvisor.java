@@ -4,7 +4,9 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.CodingScheme;
+import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
+import io.objectio.common.placement.DrainPlanner;
 import io.objectio.common.placement.LayoutCheck;
 import io.objectio.meta.raft.GroupStatus;
 import io.objectio.meta.state.Counts;
@@ -25,7 +27,7 @@ import java.util.stream.Collectors;
  * @param silentMillis after which a member counts as down
  */
 record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String> gateways, Function<ClusterMap, Counts> counts,
-        long silentMillis) {
+        MoveTargets.Sizes sizes, long silentMillis) {
     /** Empty if nothing is called so. */
     Optional<StopCheck> check(String target) {
         Set<OsdId> osds = map.disks().stream().filter(disk -> disk.osd().name().equals(target) || disk.domain().host().equals(target))
@@ -81,7 +83,23 @@ record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String>
         effects.add(
                 (disks.writes() ? "Writes go on: " : "Writes stop until it is back: ") + disks.disksLeft() + " disks would take shards, "
                         + disks.disksNeeded() + " are needed");
+        space(osds).ifPresent(effects::add);
         return lost <= 0 && disks.writes();
+    }
+
+    /** No reason to say no: a restart ends long before a disk is full. */
+    private Optional<String> space(Set<OsdId> osds) {
+        Set<DiskId> leaving = map.disks().stream().filter(disk -> osds.contains(disk.osd())).map(DiskRow::id).collect(Collectors.toSet());
+        List<DrainPlanner.Move> moves = DrainPlanner.plan(
+                map.withDisks(disk -> leaving.contains(disk.id()) ? disk.withState(DiskState.FAILED) : disk), leaving, sizes::room,
+                sizes.slotBytes());
+        long all = moves.stream().map(DrainPlanner.Move::pg).mapToLong(sizes.slotBytes()).sum();
+        long tooMuch = moves.stream().filter(move -> move.to().isPresent() && !move.fits()).map(DrainPlanner.Move::pg)
+                .mapToLong(sizes.slotBytes()).sum();
+        return tooMuch == 0
+                ? Optional.empty()
+                : Optional.of("Space runs out if it stays away: its shards are made anew on the other disks, which lack room for "
+                        + Math.ceilDiv(100 * tooMuch, all) + " % of them and would get FULL. Before a long stop: repair pause");
     }
 
     private boolean withoutMembers(List<GroupStatus.Member> stopped, List<String> effects) {

@@ -20,13 +20,15 @@ final class TopologyAdmin {
     private final MetaLog metaLog;
     private final StateCache cache;
     private final RepairDesk desk;
+    private final Heartbeats heartbeats;
     private final long memberSilentMillis;
 
     /** memberSilentMillis: after which a metadata node counts as down. */
-    TopologyAdmin(MetaLog metaLog, StateCache cache, RepairDesk desk, long memberSilentMillis) {
+    TopologyAdmin(MetaLog metaLog, StateCache cache, RepairDesk desk, Heartbeats heartbeats, long memberSilentMillis) {
         this.metaLog = metaLog;
         this.cache = cache;
         this.desk = desk;
+        this.heartbeats = heartbeats;
         this.memberSilentMillis = memberSilentMillis;
     }
 
@@ -52,7 +54,8 @@ final class TopologyAdmin {
         Set<String> gateways = gateways(reader);
         var members = metaLog.member().status().members();
         var findings = desk.openFindings();
-        return new StopAdvisor(map, members, gateways, judged -> reader.health(judged, findings), memberSilentMillis).check(target)
+        var sizes = new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), reader.slotBytes(map));
+        return new StopAdvisor(map, members, gateways, judged -> reader.health(judged, findings), sizes, memberSilentMillis).check(target)
                 .<Message>map(check -> withSilent(check, roll))
                 .orElseGet(() -> new MetaResponse.Failed(MetaError.NO_SUCH_OSD, "nothing here is called '" + target + "'. OSDs: "
                         + names(map.osds().stream().map(osd -> osd.id().name())) + "; hosts: "

@@ -8,11 +8,15 @@ import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
+import io.objectio.common.cluster.PgRow;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.ClusterId;
+import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.OsdId;
+import io.objectio.common.id.PgId;
 import io.objectio.meta.raft.GroupStatus;
 import io.objectio.meta.state.Counts;
 import io.objectio.protocol.admin.AdminResponse.StopCheck;
@@ -28,6 +32,7 @@ class StopAdvisorTest {
     private final List<GroupStatus.Member> members = new ArrayList<>(List.of(member(1, 0), member(2, 100), member(3, 200)));
     private Set<String> gateways = Set.of("gateway1", "gateway2");
     private int hosts = 4;
+    private long free = 1L << 39;
 
     private static GroupStatus.Member member(int number, long silentMillis) {
         return new GroupStatus.Member("meta" + number, "h" + number + ":9101", number == 1, 100, silentMillis);
@@ -43,7 +48,8 @@ class StopAdvisorTest {
                         1L << 40, FailureDomain.ofHost("h" + host)));
             }
         }
-        return new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 1), osds, disks, List.of());
+        return new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 1), osds, disks, List.of(new PgRow(new PgId(0, 1, 1), CodingScheme.RS_4_2,
+                Epoch.of(1, 1), disks.stream().limit(6).map(disk -> Slot.of(disk.id())).toList())));
     }
 
     /** Each object has a shard on every disk of the first three hosts. */
@@ -56,8 +62,20 @@ class StopAdvisorTest {
         return new Counts(1, 10, 100, missing, gone > 2 ? 10 : 0, 0, Map.of());
     }
 
-    private StopCheck check(String target) {
-        return new StopAdvisor(map(), members, gateways, StopAdvisorTest::counts, 3_000).check(target).orElseThrow();
+    private StopAdvisor advisor() {
+        return new StopAdvisor(map(), members, gateways, StopAdvisorTest::counts, new MoveTargets.Sizes(_ -> free, _ -> 1L << 38), 3_000);
+    }
+
+    private StopCheck check(String target) { return advisor().check(target).orElseThrow(); }
+
+    @Test
+    void warnsWhereTheRebuildOfAHostWouldFillTheOthers() {
+        assertThat(check("h1").effects()).noneMatch(effect -> effect.startsWith("Space"));
+        free = 1L << 38;
+        assertThat(check("h1").ok()).isTrue();
+        assertThat(check("h1").effects()).anyMatch(effect -> effect.startsWith("Space runs out") && effect.contains("100 %"));
+        hosts = 3;
+        assertThat(check("h1").effects()).as("no disk would take them").noneMatch(effect -> effect.startsWith("Space"));
     }
 
     @Test
@@ -93,7 +111,5 @@ class StopAdvisorTest {
     }
 
     @Test
-    void nothingOfThatName() {
-        assertThat(new StopAdvisor(map(), members, gateways, StopAdvisorTest::counts, 3_000).check("osd 9")).isEmpty();
-    }
+    void nothingOfThatName() { assertThat(advisor().check("osd 9")).isEmpty(); }
 }
