@@ -168,7 +168,8 @@ class ClusterStatusTest {
     @DisplayName("red is what clients feel: objects that cannot be read (exit 9), or writes that are refused")
     void clusterStatusIsRedWhereClientsFeelIt() {
         assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 1))).isEqualTo(9);
-        assertThat(console.out).contains("Health:     RED, clients feel it: see below", "Too few shards are left to read 1 object or part of one.");
+        assertThat(console.out).contains("Health:     RED, clients feel it: see below",
+                "Too few shards are left to read 1 object or part of one.");
         assertThat(status(cluster(allUp(), eightDisks(DiskState.HEALTHY).subList(0, 4), true, List.of(1500L, 0L, 0L), 0))).isEqualTo(8);
         assertThat(console.out).contains("RED", "Writes are refused: 4 disks take shards");
     }
