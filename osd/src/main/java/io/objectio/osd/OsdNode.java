@@ -89,6 +89,7 @@ public final class OsdNode implements AutoCloseable {
     private final DiskOrders orders;
     private final Scrubs scrubs;
     private final Ticker ticker;
+    private final OsdHandler served;
     private final RpcHandler handler;
     private final MetaReporter reporter;
     private Optional<Scheduler.Cancellable> ticking = Optional.empty();
@@ -130,7 +131,7 @@ public final class OsdNode implements AutoCloseable {
         this.scrubs = new Scrubs(disks, healing.scrub(), this::lost,
                 new WholeBlobs(this::rows, fence::map, healing.codecs(), healing.memory(), rpc, scheduler), healing.metrics(),
                 healing.clock(), ticker, scheduler);
-        OsdHandler served = new OsdHandler(disks, fence,
+        this.served = new OsdHandler(disks, fence,
                 new OsdHandler.Services(new Rebuilds(healing.codecs(), healing.memory(), fence, rpc, scheduler), orders, scrubs,
                         this::generation),
                 ticker, scheduler);
@@ -193,6 +194,7 @@ public final class OsdNode implements AutoCloseable {
                 disks.tick();
             }
             scrubs.tick();
+            served.tick();
         }));
     }
 

@@ -17,6 +17,8 @@ public final class DiskIoException extends IOException {
         EXISTS,
         /** Not allowed, or a read-only file system. */
         DENIED,
+        /** EMFILE or ENFILE: the process has no descriptor left, which says nothing of the disk. */
+        NO_DESCRIPTOR,
         /** EIO and everything else: after a write or sync the state of the bytes is unknown, and trying again proves nothing. */
         FAILED
     }

@@ -54,7 +54,7 @@ public final class DiskRefused extends Exception {
         Reason reason = switch (cause.kind()) {
             case NOT_FOUND -> Reason.ABSENT;
             case DENIED -> Reason.DENIED;
-            case NO_SPACE, EXISTS, FAILED -> Reason.IO_ERROR;
+            case NO_SPACE, NO_DESCRIPTOR, EXISTS, FAILED -> Reason.IO_ERROR;
         };
         String next = reason == Reason.DENIED
                 ? MAKE_WRITABLE

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * open     any other cell, bad result    none     BAD_SEQUENCE or why; abandoned
  * none     a later cell                  none     BAD_SEQUENCE
  * open     AbandonShard, disconnect      none     abandoned
+ * open     no cell for IDLE_TICKS        none     abandoned: an AbandonShard or a last cell may be lost on a connection that stays
  * </pre>
  *
  * <p>Ownership: accept takes over the cell's payload in every outcome. Threads: any; the cells of a shard come one after another, in order.
@@ -44,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 final class CellWrites {
     /** The most that a shard may have: a blob of 64 MiB in four parts. */
     static final long MAX_SHARD_BYTES = 16L << 20;
+
+    /** A quarter of an hour, as a gateway sends a cell for each MiB that a client sends, however slowly. */
+    static final int IDLE_TICKS = 900;
 
     /** The same object for all shards of a connection, so that the store can end them together. */
     private record Owner(long connection) {}
@@ -53,6 +58,7 @@ final class CellWrites {
     private static final class Open {
         private final ShardWrite write;
         private final long shardLength;
+        private final AtomicInteger idleTicks = new AtomicInteger();
         private long nextOffset;
 
         Open(ShardWrite write, long shardLength, long nextOffset) {
@@ -117,6 +123,7 @@ final class CellWrites {
     }
 
     private CompletableFuture<OsdResponse> append(Key key, Open shard, WriteCell cell) {
+        shard.idleTicks.set(0);
         shard.nextOffset += cell.data().length();
         CompletableFuture<WriteResult> taken = shard.write.append(cell.granuleCrcs(), cell.data());
         if (cell.seal().isEmpty()) {
@@ -174,6 +181,15 @@ final class CellWrites {
         return shard == null
                 ? cameAs + ", and the shard was not begun on this connection, or was given up"
                 : cameAs + ", expected at " + shard.nextOffset + " of " + shard.shardLength + "; the shard is given up";
+    }
+
+    /** Once a second. */
+    void tick() {
+        open.forEach((key, shard) -> {
+            if (shard.idleTicks.incrementAndGet() > IDLE_TICKS) {
+                end(key, shard);
+            }
+        });
     }
 
     void abandon(DiskId disk, ShardId shard, long connection) { end(new Key(new Owner(connection), disk, shard)); }

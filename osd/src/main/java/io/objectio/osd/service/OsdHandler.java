@@ -52,6 +52,12 @@ public final class OsdHandler implements RpcHandler {
     /** How many shards are in the making; for tests and metrics. */
     public int openWrites() { return writes.count(); }
 
+    /** Once a second: ends shards that their senders have forgotten. */
+    public void tick() { writes.tick(); }
+
+    @Override
+    public boolean isVital(Message request) { return request instanceof OsdRequest.AbandonShard; }
+
     @Override
     public CompletionStage<Message> handle(Message request, RpcPeer peer) {
         if (!(request instanceof OsdRequest asked)) {

@@ -161,7 +161,7 @@ final class LargeShardWrite implements ShardWrite {
         CompletableFuture<WriteResult> answer = new CompletableFuture<>();
         long number = steps++;
         unanswered.put(number, answer);
-        tail = tail.thenComposeAsync(work, pool::execute);
+        tail = tail.thenComposeAsync(work, pool::goOnWith);
         tail = tail.whenComplete((result, failure) -> {
             synchronized (this) {
                 unanswered.remove(number);
@@ -192,6 +192,9 @@ final class LargeShardWrite implements ShardWrite {
     }
 
     private WriteResult failed(DiskIoException e) {
+        if (e.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
+            return new WriteResult.Busy(shard(), String.valueOf(e.getMessage()));
+        }
         store.health().writeFailed(e);
         return e.kind() == DiskIoException.Kind.NO_SPACE
                 ? new WriteResult.Full(shard(), 0, head.length())
@@ -203,7 +206,7 @@ final class LargeShardWrite implements ShardWrite {
             Payload whole = store.spilled().read(path, file.orElseThrow(), (int) head.length(), shardCrc);
             return store.appendToLog()
                     .apply(new LogEntry.Put(shard(), head.scheme(), sealed.manifest(), check.crcs(), shardCrc, List.of(whole)))
-                    .thenComposeAsync(this::discard, pool::execute);
+                    .thenComposeAsync(this::discard, pool::goOnWith);
         } catch (DiskIoException e) {
             return discard(failed(e));
         } catch (TimeoutException e) {
@@ -227,7 +230,7 @@ final class LargeShardWrite implements ShardWrite {
             file = Optional.empty();
             store.io().syncDirectory(store.layout().largeDirectory(shard()));
         } catch (DiskIoException e) {
-            return discard(failed(e));
+            return file.isPresent() ? discard(failed(e)) : unlink(failed(e));
         }
         return store.appendToLog()
                 .apply(new LogEntry.Complete(shard(), head.scheme(), sealed.manifest(), check.crcs(), shardCrc, head.length(),
@@ -243,7 +246,7 @@ final class LargeShardWrite implements ShardWrite {
                         yield CompletableFuture.completedFuture(result);
                     }
                     default -> unlink(result);
-                }, pool::execute);
+                }, pool::goOnWith);
     }
 
     /** Ends without the file. */

@@ -106,6 +106,15 @@ final class WorkPool implements AutoCloseable {
         });
     }
 
+    /** As {@link #execute}, for the next step of something that has to come to its end: once the pool is closed, on the caller's thread. */
+    void goOnWith(Runnable step) {
+        try {
+            execute(step);
+        } catch (RejectedExecutionException e) {
+            step.run();
+        }
+    }
+
     /** The work on this thread does not hang: its time counts from now. */
     void goesOn() {
         running.computeIfPresent(Thread.currentThread(), (_, work) -> new Running(ticker.nanos(), work.giveUp()));

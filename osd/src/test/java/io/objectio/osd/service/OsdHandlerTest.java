@@ -274,6 +274,17 @@ class OsdHandlerTest {
     }
 
     @Test
+    void abandonsWhatGetsNoMoreCells() {
+        byte[] all = bytes(3 * CELL);
+        ask(cell(shard(1), all, 0, CELL, EPOCH), GATEWAY);
+        ask(cell(shard(2), all, 0, CELL, EPOCH), GATEWAY);
+        IntStream.range(0, CellWrites.IDLE_TICKS).forEach(_ -> handler.tick());
+        ask(cell(shard(2), all, CELL, CELL, EPOCH), GATEWAY);
+        handler.tick();
+        assertThat(store.writing.keySet()).extracting(write -> write.head().shard()).containsExactly(shard(2));
+    }
+
+    @Test
     void refusesCellsThatMakeNoSense() {
         byte[] all = bytes(2 * CELL);
         OsdRequest.WriteCell good = cell(shard(1), all, 0, CELL, EPOCH);

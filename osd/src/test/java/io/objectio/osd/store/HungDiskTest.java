@@ -148,6 +148,26 @@ class HungDiskTest extends FaultyStoreFixture {
         disk.assertNothingOpen();
     }
 
+    @Test
+    void largeWriteThatComesBackAfterTheCloseGivesAllBack() throws Exception {
+        DiskStore store = open();
+        disk.hang();
+        CompletableFuture<WriteResult> hanging = putLarge(store, 1);
+        await().until(() -> disk.hangs("file-"));
+        passTheDeadline(store);
+        assertThat(get(hanging)).isInstanceOf(WriteResult.Indeterminate.class);
+        Runnable comeBack = disk.hangNoMore();
+        Thread.currentThread().interrupt();
+        store.close();
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(ledger.promised(1)).isEqualTo(LARGE);
+
+        comeBack.run();
+
+        await().until(() -> ledger.promised(1) == 0);
+        await().untilAsserted(disk::assertNothingOpen);
+    }
+
     /** Only for calls that stand still by now: one that reaches the disk later has a later deadline. */
     private void passTheDeadline(DiskStore store) {
         nanos.addAndGet(CONFIG.failures().ioDeadline().toNanos());
