@@ -1,17 +1,18 @@
 package io.objectio.gateway.http;
 
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What clients may take of the memory, whose end is that of the process: so many connections, and so much for their heads and bodies. Any thread. */
+/** What clients may take of memory and descriptors, whose end is that of the process: so many connections, and so much for their heads and bodies. Any thread. */
 final class Admission {
     private static final Logger log = LoggerFactory.getLogger(Admission.class);
     /** A connection with a head at its bound takes less, so that the rest of the process has room: some 10,000 for 512 MiB. */
     private static final int HEAP_FOR_A_CONNECTION = 48 << 10;
-    /** Half of the descriptors that the units of systemd allow; the disks of standalone need theirs. */
     private static final int MOST_CONNECTIONS = 32_768;
     private static final Duration SAID_EVERY = Duration.ofMinutes(1);
 
@@ -27,9 +28,17 @@ final class Admission {
         this.heads = new Semaphore(headBytes);
     }
 
-    /** The JVM allows as much direct memory as heap, unless it is told otherwise. */
-    static Admission forHeap(long bytes) {
-        return new Admission((int) Math.min(MOST_CONNECTIONS, bytes / HEAP_FOR_A_CONNECTION), HeadMemory.SHARED_BYTES, bytes / 8 * 3);
+    static Admission ofThisProcess() {
+        return within(Runtime.getRuntime().maxMemory(),
+                ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                        ? system.getMaxFileDescriptorCount()
+                        : Long.MAX_VALUE);
+    }
+
+    /** The JVM allows as much direct memory as heap, unless it is told otherwise. Half of the descriptors are left to disks, metadata and OSDs' connections. */
+    static Admission within(long heapBytes, long descriptors) {
+        long connections = Math.min(MOST_CONNECTIONS, Math.min(heapBytes / HEAP_FOR_A_CONNECTION, descriptors / 2));
+        return new Admission((int) connections, HeadMemory.SHARED_BYTES, heapBytes / 8 * 3);
     }
 
     int connections() { return connections; }

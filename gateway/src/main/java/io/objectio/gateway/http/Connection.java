@@ -88,7 +88,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         if (shared.channels().size() >= shared.admission().connections()) {
-            turnAway(context, shared.admission().connections() + " are open, as many as this heap (-Xmx) bears");
+            turnAway(context, shared.admission().connections() + " are open, as many as heap (-Xmx) and descriptors (ulimit -n) allow");
             return;
         }
         shared.channels().add(context.channel());

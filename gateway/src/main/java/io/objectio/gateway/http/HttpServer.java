@@ -53,7 +53,7 @@ public final class HttpServer implements AutoCloseable {
         this.tls = tls;
         ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("s3-request-", 0).factory());
         this.shared = new Shared(config, handler, clock, new RequestIds(random), threads, ConcurrentHashMap.newKeySet(),
-                Admission.forHeap(Runtime.getRuntime().maxMemory()));
+                Admission.ofThisProcess());
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         int loopCount = config.eventLoopThreads() > 0

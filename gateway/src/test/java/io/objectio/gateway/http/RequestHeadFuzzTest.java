@@ -25,7 +25,7 @@ class RequestHeadFuzzTest {
 
     @FuzzTest
     void whatIsAcceptedLeavesNoDoubt(byte[] bytes) {
-        EmbeddedChannel channel = new EmbeddedChannel(new StrictRequestDecoder(CONFIG, Admission.forHeap(512 << 20).headMemory()));
+        EmbeddedChannel channel = new EmbeddedChannel(new StrictRequestDecoder(CONFIG, Admission.ofThisProcess().headMemory()));
         channel.writeInbound(Unpooled.wrappedBuffer(bytes));
         for (Object message = channel.readInbound(); message != null; message = channel.readInbound()) {
             if (message instanceof HttpRequest request && request.decoderResult().isSuccess()) {
@@ -45,7 +45,7 @@ class RequestHeadFuzzTest {
 
     /** What comes out up to the first failure, bodies joined. */
     private static List<String> read(byte[] bytes, int pieceBytes) {
-        EmbeddedChannel channel = new EmbeddedChannel(new StrictRequestDecoder(CONFIG, Admission.forHeap(512 << 20).headMemory()));
+        EmbeddedChannel channel = new EmbeddedChannel(new StrictRequestDecoder(CONFIG, Admission.ofThisProcess().headMemory()));
         for (int at = 0; at < bytes.length; at += pieceBytes) {
             channel.writeInbound(Unpooled.copiedBuffer(bytes, at, Math.min(pieceBytes, bytes.length - at)));
         }

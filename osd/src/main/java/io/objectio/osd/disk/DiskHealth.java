@@ -76,7 +76,7 @@ public final class DiskHealth {
      * disk's read errors are forgotten.
      */
     public void readFailed(DiskIoException failure) {
-        if (isAway(failure)) {
+        if (isAway(failure) || failure.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
             return;
         }
         synchronized (this) {

@@ -274,6 +274,9 @@ public final class FileDiskIo implements DiskIo {
                 if (lower.contains("no space left") || lower.contains("quota exceeded")) {
                     yield Kind.NO_SPACE;
                 }
+                if (lower.contains("too many open files")) {
+                    yield Kind.NO_DESCRIPTOR;
+                }
                 yield lower.contains("read-only file system") || cause.getCause() instanceof ReadOnlyFileSystemException
                         ? Kind.DENIED
                         : Kind.FAILED;

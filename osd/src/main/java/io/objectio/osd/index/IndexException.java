@@ -20,6 +20,11 @@ public final class IndexException extends Exception {
                         || String.valueOf(failure.getMessage()).contains("quota exceeded"));
     }
 
+    /** Whether the process only lacked a descriptor. */
+    public boolean noDescriptor() {
+        return String.valueOf(getMessage()).contains("Too many open files");
+    }
+
     /** Whether its files do not match their checksums: that stays until it is made anew. */
     public boolean damaged() {
         return getCause() instanceof RocksDBException failure && failure.getStatus() != null

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens the indexes of disks. One that cannot be opened, is another disk's, or showed damage when it was last open is moved aside, and the replay makes it
- * again from the log, which has everything. One that only lacks space waits for it. Threads: one at a time for a disk.
+ * again from the log, which has everything. One that only lacks space or a descriptor waits for it. Threads: one at a time for a disk.
  */
 final class IndexOpener {
     private static final Logger log = LoggerFactory.getLogger(IndexOpener.class);
@@ -44,9 +44,10 @@ final class IndexOpener {
         try {
             return claimed(layout, disk);
         } catch (IndexException e) {
-            if (readOnly || e.noSpace()) {
+            if (readOnly || e.noSpace() || e.noDescriptor()) {
                 throw new DiskRefused(Reason.IO_ERROR,
-                        "disk " + layout.root() + (readOnly ? " is read-only" : " is full") + " and its index does not open: "
+                        "disk " + layout.root() + (readOnly ? " is read-only and" : e.noSpace() ? " is full and" : ":")
+                                + " its index does not open: "
                                 + e.getMessage(),
                         e);
             }

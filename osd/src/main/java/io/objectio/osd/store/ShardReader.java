@@ -176,6 +176,9 @@ final class ShardReader {
             return otherwise.apply(new ShardLookup.Busy(shard));
         } catch (DiskIoException e) {
             errors.count("read of " + shard + ": " + e.getMessage());
+            if (e.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
+                return otherwise.apply(new ShardLookup.Busy(shard));
+            }
             health.readFailed(e);
             return otherwise.apply(new ShardLookup.Unavailable(shard, health.state(), String.valueOf(e.getMessage())));
         } catch (IndexException e) {
