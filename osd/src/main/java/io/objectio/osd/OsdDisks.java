@@ -135,21 +135,30 @@ final class OsdDisks implements Disks, AutoCloseable {
                 slot.kept();
                 return;
             }
-            log.info("disk is not at its path any more, closing it path={} disk={}", slot.path(), old.identity().disk());
-            // Out of the slot before its lock is free: whoever opens it at its new path would take it for a copy.
-            slot.takeOut(DiskState.AWAY, slot.cause()).ifPresent(DiskStore::close);
-            open(slot);
+            letGo(slot, old);
         });
     }
 
-    /** The store that the slot holds open keeps the lock that the other path waits for. */
+    private void letGo(DiskSlot slot, DiskStore old) {
+        log.info("disk is not at its path any more, closing it path={} disk={}", slot.path(), old.identity().disk());
+        // Out of the slot before its lock is free: whoever opens it at its new path would take it for a copy.
+        slot.takeOut(DiskState.AWAY, slot.cause()).ifPresent(DiskStore::close);
+        open(slot);
+    }
+
+    /** The store that the slot holds open keeps the other path out: by its lock, or as it has come back under another device number. */
     private boolean liesAtAnotherPath(DiskSlot slot) {
-        return slots.stream().anyMatch(other -> other != slot && slot.isOpenFrom(superblockFile(other.path())));
+        return (slot.wasSeenElsewhere() && !stillThere(slot))
+                || slots.stream().anyMatch(other -> other != slot && slot.isOpenFrom(superblockFile(other.path())));
     }
 
     /** A disk that failed by its I/O is opened anew if it can be written and read now, and stays FAILED until its inventory was compared. */
     private void reviveBeside(DiskSlot slot, DiskStore old) {
         beside(slot, () -> {
+            if (liesAtAnotherPath(slot)) {
+                letGo(slot, old);
+                return;
+            }
             try {
                 prober.probe(slot.path());
             } catch (DiskIoException e) {
@@ -194,8 +203,7 @@ final class OsdDisks implements Disks, AutoCloseable {
             Optional<String> wrong = takeIn(slot, store, opened, superblock);
             if (wrong.isPresent()) {
                 store.close();
-                slot.keepOut(superblock);
-                refused(slot, DiskState.AWAY, wrong.get(), RETRY_REFUSED);
+                turnAway(slot, store.identity(), superblock, wrong.get());
             }
         } catch (DiskRefused e) {
             boolean passing = e.reason() == DiskRefused.Reason.ABSENT || e.reason() == DiskRefused.Reason.IN_USE;
@@ -206,6 +214,23 @@ final class OsdDisks implements Disks, AutoCloseable {
             log.error("disk cannot be opened path={}", slot.path(), e);
             refused(slot, DiskState.FAILED, String.valueOf(e.getMessage()), RETRY_REFUSED);
         }
+    }
+
+    /** For good, unless it is no copy: where the disk was, it is not any more, and the store there is about to be closed. */
+    private void turnAway(DiskSlot slot, DiskIdentity found, Optional<Object> superblock, String why) {
+        Optional<DiskSlot> holder = holder(slot, found.disk());
+        if (!found.osd().equals(osd) || holder.filter(this::stillThere).isPresent()) {
+            slot.keepOut(superblock);
+        } else {
+            holder.ifPresent(DiskSlot::seenElsewhere);
+        }
+        refused(slot, DiskState.AWAY, why, RETRY_REFUSED);
+    }
+
+    private Optional<DiskSlot> holder(DiskSlot besides, DiskId disk) {
+        return slots.stream()
+                .filter(other -> other != besides && other.store().filter(open -> open.identity().disk().equals(disk)).isPresent())
+                .findFirst();
     }
 
     /** Which file the superblock at this path is: device and inode; empty if there is none. */
@@ -265,14 +290,8 @@ final class OsdDisks implements Disks, AutoCloseable {
             return Optional.of("disk " + found.disk() + " at " + slot.path() + " belongs to " + found.osd() + ", not to " + osd
                     + "; give that OSD this path");
         }
-        for (DiskSlot other : slots) {
-            Optional<DiskIdentity> known = other.lastIdentity().filter(identity -> identity.disk().equals(found.disk()));
-            if (known.isPresent() && other != slot && other.store().isPresent()) {
-                return Optional
-                        .of("disk " + found.disk() + " is open at " + other.path() + " already; " + slot.path() + " is a copy of it");
-            }
-        }
-        return Optional.empty();
+        return holder(slot, found.disk())
+                .map(other -> "disk " + found.disk() + " is open at " + other.path() + " already; " + slot.path() + " is a copy of it");
     }
 
     /** It does not remember the opening that this process saw last, and may lack what came since. */

@@ -15,6 +15,7 @@ import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.report.FakeMeta;
 import io.objectio.osd.store.Shards;
 import io.objectio.protocol.meta.Mutation;
+import io.objectio.protocol.osd.OsdRequest.DiskFault;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Reason;
 import java.nio.file.Files;
@@ -163,6 +164,30 @@ class DisksAtOtherPathsTest extends OsdNodeFixture {
             assertThat(node.disks().getFirst().identity()).as("orders for the disk must not go to its old path").isEmpty();
             assertThat(read(node, first, Shards.id(1))).isInstanceOf(OsdResponse.CellData.class);
             assertThat(write(node, first, Shards.id(2))).isEqualTo(new OsdResponse.ShardDurable());
+        }
+    }
+
+    @Test
+    @DisplayName("D9: a disk that comes back at another path in other files, as under another device number, is no copy")
+    void servesADiskInOtherFilesAtItsNewPath() throws Exception {
+        try (OsdNode node = start(disk("a"), disk("c"))) {
+            assertThat(write(node, first, Shards.id(1))).isEqualTo(new OsdResponse.ShardDurable());
+            Files.move(disk("a"), disk("unplugged"));
+            passUntil(() -> state(node, 0) == DiskState.AWAY);
+            Trees.copy(disk("unplugged"), disk("c"));
+            passUntil(() -> isServedAt(node, 1, first));
+            assertThat(read(node, first, Shards.id(1))).isInstanceOf(OsdResponse.CellData.class);
+        }
+    }
+
+    @Test
+    @DisplayName("D9: a disk that has FAILED and works at another path is served there")
+    void servesAFailedDiskAtItsNewPath() throws Exception {
+        try (OsdNode node = start(disk("a"), disk("c"))) {
+            files.switchOn(disk("a"), DiskFault.EIO);
+            passUntil(() -> state(node, 0) == DiskState.FAILED);
+            Files.move(disk("a"), disk("c"));
+            passUntil(() -> isServedAt(node, 1, first));
         }
     }
 
