@@ -46,6 +46,7 @@ final class InventoryComparison {
         private final DiskStore store;
         /** Of the page that is due. */
         private final AtomicInteger failures = new AtomicInteger();
+        private final AtomicInteger stale = new AtomicInteger();
 
         Run(DiskStore store) { this.store = store; }
 
@@ -84,6 +85,8 @@ final class InventoryComparison {
         running.put(run.disk(), run);
         attempt(run, Found.NOTHING);
     }
+
+    boolean runs(DiskId disk) { return running.containsKey(disk); }
 
     void close() { closed = true; }
 
@@ -188,7 +191,13 @@ final class InventoryComparison {
                 running.remove(disk, run);
                 store.fail(DiskReports.BY_ORDER + message);
             } else if (answer instanceof MutationAnswer.Refused(var error, var _) && error == MetaError.STALE) {
-                // meta has seen another copy of the disk since
+                // Registering again would end this too, but two OSDs that did so would take the disk from each other for ever.
+                if (run.stale.getAndIncrement() % FAILURES_PER_LINE == 0) {
+                    log.warn(
+                            "meta has seen another copy of the disk since it was opened here; if this lasts, stop the other OSD of this name"
+                                    + " and restart this one disk={} path={}",
+                            disk, store.identity().path());
+                }
                 scheduler.schedule(AGAIN, () -> attempt(run, Found.NOTHING));
             } else {
                 scheduler.schedule(AGAIN, () -> attempt(run, found));

@@ -225,8 +225,14 @@ public final class MetaReporter implements AutoCloseable {
                     if (answer != null) {
                         fence.mapIs(answer.map());
                     }
-                    compared.accept(store);
+                    if (!isComparedAgain(store)) {
+                        compared.accept(store);
+                    }
                 });
+    }
+
+    private synchronized boolean isComparedAgain(DiskStore store) {
+        return toCompare.contains(store) || comparison.runs(store.identity().disk());
     }
 
     private boolean isBeingCompared(DiskId disk) { return disks.find(disk).filter(store -> store.stats().comparing()).isPresent(); }
