@@ -10,6 +10,10 @@ public final class CommandLimits {
     public static final int MAX_ROWS_OF_SHARED = 2 * MAX_ROWS_WRITTEN;
     /** The same for what only the disks knew, where an upload is one body: four rows for each blob that fits in {@link #MAX_BYTES}. */
     public static final int MAX_ROWS_OF_ADOPTED = 12_000;
+    /** The same for the advance of a slot: five for each blob that it may pass. */
+    public static final int MAX_ROWS_OF_ADVANCE = 5_000;
+    /** The same for a move that ends or turns, which cannot be cut: two for each way in which the group's blobs lie on stand-ins. */
+    public static final int MAX_ROWS_OF_TURN = 200_000;
     /** Rows that it may read: the 10,000 parts of the largest upload, and 1,000 around them. */
     public static final int MAX_ROWS_READ = 11_000;
     /** The same where all placement groups have to be looked at: two rows or three for each of them, once in the life of a disk. */

@@ -151,6 +151,8 @@ public final class MetaState {
             long mayWrite = switch (command.command()) {
                 case Command.Outside(Mutation.CommitShared _) -> CommandLimits.MAX_ROWS_OF_SHARED;
                 case Command.AdoptObjects _ -> CommandLimits.MAX_ROWS_OF_ADOPTED;
+                case Command.Outside(Mutation.SlotAdvanced _) -> CommandLimits.MAX_ROWS_OF_ADVANCE;
+                case Command.EndMove _,Command.CancelMove _,Command.RetargetMove _ -> CommandLimits.MAX_ROWS_OF_TURN;
                 default -> CommandLimits.MAX_ROWS_WRITTEN;
             };
             long mayRead = readsMuch(command.command()) ? CommandLimits.MAX_ROWS_READ_OF_GROUPS : CommandLimits.MAX_ROWS_READ;
@@ -164,9 +166,10 @@ public final class MetaState {
         }
     }
 
-    /** A disk that leaves, is lost as the target of a move, or comes back empty; all parts of a forgotten upload. */
+    /** A disk that leaves or comes back empty; a move that ends or turns; all parts of a forgotten upload. */
     private static boolean readsMuch(Command command) {
         return command instanceof Command.AdoptObjects || command instanceof Command.RemoveDisk || command instanceof Command.RetargetMove
+                || command instanceof Command.EndMove || command instanceof Command.CancelMove
                 || command instanceof Command.Outside(Mutation.RegisterOsd _);
     }
 

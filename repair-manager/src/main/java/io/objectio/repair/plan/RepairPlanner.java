@@ -56,6 +56,8 @@ public final class RepairPlanner {
     private static final int SAME_SOURCES = 4096;
     /** Disks on which a MISSING shard is looked for in one attempt, beside its homes: a call names each of them for each blob. */
     private static final int MAX_SEARCHED = 128;
+    /** Of stand-ins for the blobs of a group: meta keeps a row of counts for each way in which they lie. */
+    private static final int DRAWS = 16;
     /** The same of FAILED disks, which are named for every blob of a move. */
     private static final int MAX_FAILED = 4;
 
@@ -331,7 +333,7 @@ public final class RepairPlanner {
                 .filter(row -> map.writable(row.id()) && (!taken.contains(row.id()) || left.equals(Optional.of(row.id()))))
                 .min(Comparator.<DiskRow, Boolean>comparing(row -> !bound.allows(others, row))
                         .thenComparingInt(row -> onHost.getOrDefault(host(row), 0))
-                        .thenComparingLong(row -> lot(row.id(), id.counter())))
+                        .thenComparingLong(row -> lot(row.id(), group.id().value() * DRAWS + id.counter() % DRAWS)))
                 .filter(row -> !good || bound.allows(others, row)).map(DiskRow::id);
     }
 
