@@ -383,12 +383,12 @@ final class RepairDesk {
 
     /** The findings that are done count until the rows have taken over. No thread of Raft waits for the lock. */
     private void keep(Command.KeepDamaged news, List<ShardId> done) {
-        var _ = submit.apply(news).whenCompleteAsync((_, failure) -> {
-            if (failure == null) {
+        var _ = submit.apply(news).whenCompleteAsync((answer, failure) -> {
+            if (answer instanceof MutationAnswer.Done) {
                 settle(done);
             } else {
-                log.warn("what was found damaged is not kept, its findings stay open shards={} reason={}",
-                        news.found().size(), String.valueOf(failure.getMessage()));
+                log.warn("what was found damaged is not kept, its findings stay open shards={} reason={}", news.found().size(),
+                        failure == null ? answer : failure.getMessage());
             }
         }, afterAnswer);
     }

@@ -85,6 +85,9 @@ final class RepairPasses {
                 return new Slice(blobs, reached, false);
             }
             Slice first = ofObject(reader, map, bucket.id(), object.key(), 0);
+            if (blobs.size() + first.blobs().size() > ObjectSlice.MAX_BLOBS) {
+                return new Slice(blobs, reached, false);
+            }
             blobs.addAll(first.blobs());
             reached = first.cursor();
         }

@@ -226,7 +226,11 @@ final class Verifier {
 
     /** What operators are told of missing shards is counted as rows change; here it is compared with the rows, and the rows with each other. */
     private Message rowsPage(String place) {
-        MetaReader.RowsChecked checked = reads.view(reader -> reader.checkRows(cache.map(reader), place)).join();
+        MetaReader.RowsChecked checked;
+        // The last step may outlast its caller, who asks again: heartbeats and lookups keep the other threads.
+        synchronized (this) {
+            checked = reads.view(reader -> reader.checkRows(cache.map(reader), place)).join();
+        }
         List<String> problems = new ArrayList<>(checked.next().isEmpty() ? diverged.find() : List.of());
         problems.addAll(checked.problems());
         problems.forEach(problem -> log.error("verification: {}", problem));
