@@ -42,8 +42,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -273,12 +275,50 @@ class DiskAdministrationTest {
         fail("disk2", false, true);
         orders.clear();
         assertThat(init("disk0", false, true)).matches(plan -> !plan.done() && plan.refusal().contains("may be their last source"));
+        for (String path : List.of("/mnt/disk0/", "/mnt//disk0", "/mnt/disk1/../disk0")) {
+            assertThat(init(path, false, true).refusal()).as(path).contains("may be their last source");
+        }
         assertThat(orders).isEmpty();
         assertThat(init("disk0", false, false).done()).as("nothing is wiped without force").isTrue();
 
         register(List.of(
                 new DiskReport(new DiskId(0, 7), "/mnt/disk0", Incarnation.of(1, 5), DiskState.FAILED, 1L << 40, 0, 1L << 40, 0, 0, "")));
         assertThat(init("disk0", false, true).refusal()).as("though an empty one has the same path").contains("may be their last source");
+    }
+
+    @Test
+    @DisplayName("S15, S16: a disk at another path is judged by what it is")
+    void guardsADiskWhereverItIsMounted() throws Exception {
+        DiskId moved = new DiskId(1, 0);
+        answer = new OsdResponse.DiskControlled(moved, true, "can be wiped");
+        assertThat(init("/mnt/new", true, true).refusal()).as("a copy of one that serves").isEmpty();
+        registerWith();
+        assertThat(init("/mnt/new", false, true).refusal()).contains("/mnt/new is disk " + moved, "is AWAY");
+        assertThat(orders).isEmpty();
+
+        fail("disk0", false, false);
+        orders.clear();
+        assertThat(((DiskChangePlan) fixture.ask(meta, new AdminRequest.AddDisk(OSD, "/mnt/new", false))).refusal()).contains("given up");
+        assertThat(init("/mnt/new", false, true).done()).isTrue();
+        assertThat(orders).extracting(ControlDisk::disk).containsExactly(moved);
+    }
+
+    @Test
+    @DisplayName("S13: of six disks that are given up at once, two are")
+    void judgesOneDiskAfterTheOther() throws Exception {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            threads.invokeAll(IntStream.range(0, 6).<Callable<DiskFailPlan>>mapToObj(i -> () -> fail("disk" + i, false, false)).toList());
+        }
+        assertThat(map().disks()).filteredOn(disk -> disk.state() == DiskState.FAILED).hasSize(2);
+    }
+
+    @Test
+    @DisplayName("S13: what cannot be read while its disks are away is not given up without a word")
+    void refusesToMakeAnOutageLast() throws Exception {
+        register(List.of());
+        assertThat(fail("disk0", false, false).done()).isTrue();
+        assertThat(fail("disk1", false, false).done()).isTrue();
+        assertThat(fail("disk2", false, false).refusal()).contains("1 objects would be left with fewer shards");
     }
 
     @Test

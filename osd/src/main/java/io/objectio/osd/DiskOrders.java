@@ -260,17 +260,20 @@ final class DiskOrders implements DiskControl, AutoCloseable {
         try {
             Optional<DiskStore> open = slot.filter(disks::stillThere).flatMap(DiskSlot::store);
             Optional<String> obstacle = open.flatMap(store -> inService(store, order.force()));
-            if (obstacle.isPresent() || (open.isPresent() && order.dryRun())) {
-                return obstacle.map(DiskOrders::refused).orElse(new DiskControlled(OsdRequest.NO_DISK, true, "can be wiped"));
+            if (obstacle.isPresent()) {
+                return refused(obstacle.get());
             }
-            if (!order.dryRun()) {
-                // what was open is given up, or is not what lies there now
-                slot.flatMap(one -> one.takeOut(DiskState.FAILED, "is being made anew")).ifPresent(DiskStore::close);
-            }
+            DiskId found = open.isPresent()
+                    ? open.get().identity().disk()
+                    : admission.check(path, cluster, osd, order.force()).orElse(OsdRequest.NO_DISK);
             if (order.dryRun()) {
-                admission.check(path, cluster, osd, order.force());
-                return new DiskControlled(OsdRequest.NO_DISK, true, "can be made");
+                return new DiskControlled(found, true, found.equals(OsdRequest.NO_DISK) ? "can be made" : "can be wiped");
             }
+            if (!found.equals(order.disk())) {
+                return refused(path + " holds another disk than a moment ago: nothing was changed. Look again");
+            }
+            // what was open is given up, or is not what lies there now
+            slot.flatMap(one -> one.takeOut(DiskState.FAILED, "is being made anew")).ifPresent(DiskStore::close);
             DiskId made = admission.make(path, cluster, osd, order.incarnation(), order.force());
             return new DiskControlled(made, true, "made in " + path);
         } catch (DiskRefused e) {

@@ -61,7 +61,8 @@ class DiskOrdersTest extends OsdNodeFixture {
     }
 
     private DiskControlled init(OsdNode node, String name, boolean force) {
-        return order(node, OsdRequest.NO_DISK, disk(name).toString(), DiskAction.INIT, force, false);
+        DiskId found = order(node, OsdRequest.NO_DISK, disk(name).toString(), DiskAction.INIT, force, true).disk();
+        return order(node, found, disk(name).toString(), DiskAction.INIT, force, false);
     }
 
     private DiskControlled add(OsdNode node, String name) {
@@ -185,6 +186,31 @@ class DiskOrdersTest extends OsdNodeFixture {
             try (Stream<Path> left = Files.walk(disk("a").resolve("large"))) {
                 assertThat(left).containsExactly(disk("a").resolve("large"));
             }
+        }
+    }
+
+    @Test
+    @DisplayName("S15: the plan names the disk that lies at a path, and no other is wiped")
+    void wipesOnlyTheDiskThatWasJudged() throws Exception {
+        try (OsdNode node = start("b")) {
+            String path = disk("a").toString();
+            assertThat(order(node, OsdRequest.NO_DISK, path, DiskAction.INIT, true, true).disk()).isEqualTo(first);
+            assertThat(order(node, OsdRequest.NO_DISK, path, DiskAction.INIT, true, false).message()).contains("holds another disk");
+            assertThat(add(node, "a").disk()).isEqualTo(first);
+        }
+    }
+
+    @Test
+    @DisplayName("S15: a log folder of somebody else is not wiped by force; a wipe that was cut short goes on")
+    void wipesOnlyWhatWasADisk() throws Exception {
+        Path foreign = Files.writeString(Files.createDirectories(disk("app").resolve("log")).resolve("app.log"), "dear");
+        Files.delete(disk("a").resolve("superblock.a"));
+        Files.delete(disk("a").resolve("superblock.b"));
+        Files.writeString(disk("a").resolve("log/0000000000000001.seg"), "old");
+        try (OsdNode node = start("b")) {
+            assertThat(init(node, "app", true).done()).isFalse();
+            assertThat(foreign).exists();
+            assertThat(init(node, "a", true).done()).isTrue();
         }
     }
 

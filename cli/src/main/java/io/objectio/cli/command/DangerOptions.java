@@ -27,9 +27,9 @@ final class DangerOptions {
         }
         around.err().print("Type " + names.getFirst() + " to go on: ");
         around.err().flush();
-        Optional<String> typed = around.keyboard().line().map(String::strip);
+        Optional<String> typed = around.keyboard().line().map(String::strip).filter(text -> !text.isEmpty());
         if (typed.filter(names::contains).isEmpty()) {
-            throw new CliFailure(ErrorCode.NOT_CONFIRMED, typed.filter(text -> !text.isEmpty()).map(text -> "'" + text + "' is not "
+            throw new CliFailure(ErrorCode.NOT_CONFIRMED, typed.map(text -> "'" + text + "' is not "
                     + names.getFirst() + ": nothing was changed").orElse("it was not confirmed: nothing was changed"));
         }
     }

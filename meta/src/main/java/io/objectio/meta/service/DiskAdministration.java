@@ -5,6 +5,7 @@ import io.objectio.common.cluster.DiskNames;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.Writability;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
@@ -73,20 +74,12 @@ final class DiskAdministration {
     private record Judged(Optional<DiskRow> disk, Optional<OsdRow> osd, boolean givenUp, Message answer) {}
 
     Message fail(AdminRequest.FailDisk request) {
-        Judged judged = reads.view(reader -> judge(reader, request)).join();
+        Judged judged = giveUp(request);
         if (judged.disk().isEmpty() || request.dryRun() || !(judged.answer() instanceof AdminResponse.DiskFailPlan plan)
                 || !plan.refusal().isEmpty()) {
             return judged.answer();
         }
         DiskRow disk = judged.disk().get();
-        if (!judged.givenUp()) {
-            log.info("disk given up by an operator osd={} disk={} path={} before={} lostBefore={} lostAfter={}", disk.osd(), disk.id(),
-                    disk.path(), disk.state(), plan.lostBefore(), plan.lostAfter());
-            MutationAnswer answer = metaLog.submit(new Command.Outside(new Mutation.FailDisk(disk.id(), disk.incarnation()))).join();
-            if (answer instanceof MutationAnswer.Refused(var error, var message)) {
-                return new MetaResponse.Failed(error, message);
-            }
-        }
         // The rows decide; the OSD only stops the sooner. It learns it from the map if this call is lost.
         OsdResponse.DiskControlled told = order(judged.osd(), new OsdRequest.ControlDisk(disk.id(), disk.path(), DiskAction.FAIL,
                 disk.incarnation(), false, false));
@@ -95,6 +88,22 @@ final class DiskAdministration {
         }
         return new AdminResponse.DiskFailPlan(plan.disk(), plan.before(), plan.lostBefore(), plan.after(), plan.lostAfter(), plan.groups(),
                 plan.groupsReadOnly(), plan.groupsInAll(), "", true);
+    }
+
+    /** One at a time: two that are judged side by side would each count on the other's disk. */
+    private synchronized Judged giveUp(AdminRequest.FailDisk request) {
+        Judged judged = reads.view(reader -> judge(reader, request)).join();
+        if (!request.dryRun() && !judged.givenUp() && judged.answer() instanceof AdminResponse.DiskFailPlan plan
+                && plan.refusal().isEmpty()) {
+            DiskRow disk = judged.disk().orElseThrow();
+            log.info("disk given up by an operator osd={} disk={} path={} before={} lostBefore={} lostAfter={}", disk.osd(), disk.id(),
+                    disk.path(), disk.state(), plan.lostBefore(), plan.lostAfter());
+            MutationAnswer answer = metaLog.submit(new Command.Outside(new Mutation.FailDisk(disk.id(), disk.incarnation()))).join();
+            if (answer instanceof MutationAnswer.Refused(var error, var message)) {
+                return new Judged(judged.disk(), judged.osd(), false, new MetaResponse.Failed(error, message));
+            }
+        }
+        return judged;
     }
 
     private Judged judge(MetaReader reader, AdminRequest.FailDisk request) {
@@ -112,9 +121,12 @@ final class DiskAdministration {
         List<Finding> findings = desk.openFindings();
         Counts before = reader.health(map, findings);
         Counts after = reader.health(without, findings);
-        String refusal = after.lost() > before.lost() && !request.acceptDataLoss()
+        // What is unreadable only while disks are away would stay so.
+        long lost = Math.max(after.lost() - before.lost(),
+                reader.health(allBack(without), findings).lost() - reader.health(allBack(map), findings).lost());
+        String refusal = lost > 0 && !request.acceptDataLoss()
                 ? String.format(Locale.ROOT, "%,d objects would be left with fewer shards than it takes to read them: wait until repair"
-                        + " has made the missing ones anew, or bring back disks that are away", after.lost() - before.lost())
+                        + " has made the missing ones anew, or bring back disks that are away", lost)
                 : "";
         AdminResponse.DiskFailPlan plan = new AdminResponse.DiskFailPlan(shown.apply(reader, disk), before.missing(), before.lost(),
                 after.missing(), after.lost(), (int) map.pgs().stream().filter(pg -> pg.names(disk.id())).count(),
@@ -127,6 +139,14 @@ final class DiskAdministration {
     /** The map as it would be with the disk FAILED. */
     private static ClusterMap without(ClusterMap map, DiskRow gone) {
         return map.withDisks(disk -> disk.id().equals(gone.id()) ? disk.withState(DiskState.FAILED) : disk);
+    }
+
+    /** The map as it would be if all that is AWAY or DOWN came back. */
+    private static ClusterMap allBack(ClusterMap map) {
+        return new ClusterMap(map.cluster(), map.epoch(),
+                map.osds().stream().map(osd -> new OsdRow(osd.id(), osd.address(), OsdState.UP)).toList(), map.disks(), map.pgs(),
+                map.full())
+                .withDisks(disk -> disk.state() == DiskState.AWAY ? disk.withState(DiskState.HEALTHY) : disk);
     }
 
     // ---- disk-init
@@ -142,7 +162,7 @@ final class DiskAdministration {
     private Place placeForInit(MetaReader reader, AdminRequest.InitDisk request) {
         ClusterMap map = cache.map(reader);
         Optional<DiskRow> known = at(map, request.osd(), request.path());
-        String path = known.map(DiskRow::path).orElse(request.path());
+        String path = known.map(DiskRow::path).orElse(DiskNames.normal(request.path()));
         long last = map.disks().stream().map(DiskRow::incarnation).filter(life -> life.generation() == reader.generation())
                 .mapToLong(Incarnation::counter).max().orElse(0);
         List<String> steps = new ArrayList<>();
@@ -184,7 +204,7 @@ final class DiskAdministration {
     Message add(AdminRequest.AddDisk request) {
         Place place = reads.view(reader -> {
             ClusterMap map = cache.map(reader);
-            String path = at(map, request.osd(), request.path()).map(DiskRow::path).orElse(request.path());
+            String path = at(map, request.osd(), request.path()).map(DiskRow::path).orElse(DiskNames.normal(request.path()));
             long waiting = map.disks().stream().filter(disk -> !map.there(disk.id())).mapToLong(disk -> reader.shardsOn(map, disk.id()))
                     .sum();
             return new Place(map.osd(request.osd()), path, Incarnation.of(reader.generation(), 1),
@@ -204,10 +224,16 @@ final class DiskAdministration {
         if (!place.refusal().isEmpty()) {
             return new AdminResponse.DiskChangePlan(osd, place.path(), place.steps(), place.refusal(), false);
         }
+        // A path says little of what is mounted there: the OSD tells which disk it is, and the deed is for that one alone.
         OsdResponse.DiskControlled answer = order(place.osd(),
-                new OsdRequest.ControlDisk(OsdRequest.NO_DISK, place.path(), action, place.next(), force, dryRun));
-        if (action == DiskAction.ADD && answer.done() && !dryRun) {
-            awaitListed(answer.disk());
+                new OsdRequest.ControlDisk(OsdRequest.NO_DISK, place.path(), action, place.next(), force, true));
+        DiskId found = answer.disk();
+        String refusal = answer.done() ? reads.view(reader -> obstacle(reader, found, place.path(), action)).join() : "";
+        if (!refusal.isEmpty()) {
+            return new AdminResponse.DiskChangePlan(osd, place.path(), place.steps(), refusal, false);
+        }
+        if (answer.done() && !dryRun) {
+            answer = order(place.osd(), new OsdRequest.ControlDisk(found, place.path(), action, place.next(), force, false));
         }
         List<String> steps = new ArrayList<>();
         if (!answer.disk().equals(OsdRequest.NO_DISK)) {
@@ -215,19 +241,37 @@ final class DiskAdministration {
         }
         if (dryRun) {
             steps.addAll(place.steps());
+        } else if (action == DiskAction.ADD && answer.done() && !awaitListed(answer.disk())) {
+            steps.add("the metadata does not list it: if that stays so, it was removed from the cluster; see the OSD's log");
         }
         return new AdminResponse.DiskChangePlan(osd, place.path(), steps, answer.done() ? "" : answer.message(), answer.done() && !dryRun);
     }
 
-    /** So that whoever looks next sees the disk that he was told of. */
-    private void awaitListed(DiskId disk) {
+    /** What speaks against doing that to the disk that lies at the path. Where it serves elsewhere, this is a copy. */
+    private String obstacle(MetaReader reader, DiskId found, String path, DiskAction action) {
+        ClusterMap map = cache.map(reader);
+        return map.disk(found).filter(_ -> !map.there(found))
+                .map(disk -> action == DiskAction.INIT
+                        ? obstacle(reader, map, disk, true)
+                        : reader.failedByOperator(disk)
+                                ? "it was given up, and adding does not undo that: wipe it with osd disk-init --force"
+                                : "")
+                .filter(why -> !why.isEmpty()).map(why -> path + " is disk " + found + ": " + why).orElse("");
+    }
+
+    /** So that whoever looks next sees the disk that he was told of. False if it is not listed in time. */
+    private boolean awaitListed(DiskId disk) {
         try {
-            for (int i = 0; i < LISTED_PAUSES && reads.view(cache::map).join().disk(disk).isEmpty(); i++) {
+            for (int i = 0; i < LISTED_PAUSES; i++) {
+                if (reads.view(cache::map).join().disk(disk).isPresent()) {
+                    return true;
+                }
                 scheduler.pause(LISTED_PAUSE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        return false;
     }
 
     // ---- drills
@@ -277,7 +321,8 @@ final class DiskAdministration {
 
     /** The disk that is listed in a directory, or under a name without its path. A device is no directory: its OSD says what to do with it. */
     private static Optional<DiskRow> at(ClusterMap map, OsdId osd, String path) {
-        return named(map, osd, path).stream().filter(disk -> !path.startsWith("/") || disk.path().equals(path)).findFirst();
+        return named(map, osd, path).stream().filter(disk -> !path.startsWith("/") || disk.path().equals(DiskNames.normal(path)))
+                .findFirst();
     }
 
     /** By id, or as {@link DiskNames} has it, where only one is meant. */

@@ -23,6 +23,7 @@ public final class DiskAdmission {
     private static final List<String> FILES = List.of(SuperblockStore.FILE_A, SuperblockStore.FILE_B, SuperblockStore.FILE_NEW,
             DiskProbe.FILE, "scrub.note", "scrub.note.new", "close.note", "close.note.new", "compare.note", "compare.note.new");
     private static final List<String> DIRECTORIES = List.of("index", "large", "log", "quarantine", "lost+found", DiskLayout.METADATA);
+    private static final List<String> OF_EVERY_DISK = List.of("index", "large", "log", "quarantine");
 
     private final DiskIo io;
     private final DiskFormatter formatter;
@@ -36,15 +37,16 @@ public final class DiskAdmission {
      * Whether a disk could be made at the path; changes nothing. Missing and empty directories are fine; wipe also allows what a disk of the same
      * cluster and OSD has left, if nobody has it open.
      *
+     * @return the disk that would be wiped, if its superblock says which
      * @throws DiskRefused with a message that says what to do
      */
-    public void check(Path root, ClusterId cluster, OsdId osd, boolean wipe) throws DiskRefused {
+    public Optional<DiskId> check(Path root, ClusterId cluster, OsdId osd, boolean wipe) throws DiskRefused {
         try {
             if (wipe && !io.identify(root).isEmpty()) {
-                refuseStrangers(root, cluster, osd);
-            } else {
-                formatter.refuseWhatHoldsAnything(root, Set.of());
+                return refuseStrangers(root, cluster, osd);
             }
+            formatter.refuseWhatHoldsAnything(root, Set.of());
+            return Optional.empty();
         } catch (DiskRefused e) {
             throw e.reason() == Reason.ALREADY_FORMATTED ? described(root, cluster, osd, e) : e;
         } catch (DiskIoException e) {
@@ -135,7 +137,7 @@ public final class DiskAdmission {
         }
     }
 
-    private void refuseStrangers(Path root, ClusterId cluster, OsdId osd) throws DiskIoException, DiskRefused {
+    private Optional<DiskId> refuseStrangers(Path root, ClusterId cluster, OsdId osd) throws DiskIoException, DiskRefused {
         List<String> names = io.list(root);
         Optional<String> stranger = names.stream().filter(name -> !FILES.contains(name) && !DIRECTORIES.contains(name)).findFirst();
         if (stranger.isPresent()) {
@@ -144,13 +146,17 @@ public final class DiskAdmission {
         }
         if (names.contains(SuperblockStore.FILE_A) || names.contains(SuperblockStore.FILE_B)) {
             try {
-                read(root, cluster, osd);
+                return Optional.of(read(root, cluster, osd).disk());
             } catch (DiskRefused e) {
                 if (e.reason() != Reason.SUPERBLOCK_LOST) {
                     throw e;
                 }
             }
+        } else if (!names.containsAll(OF_EVERY_DISK)) {
+            // Others have a log/ or an index/ too. A wipe that was cut short has left all four.
+            formatter.refuseWhatHoldsAnything(root, Set.of(DiskLayout.METADATA));
         }
+        return Optional.empty();
     }
 
     /** The superblocks go first: a crash after that leaves what is refused as no disk, and never half of one. */
