@@ -306,7 +306,7 @@ final class RepairDesk {
     }
 
     private RepairTask ofFindings(MetaReader reader, ClusterMap map, NodeId worker, long now) {
-        FindingChecks.Batch batch = findings.next(reader, map, rates.limit(now));
+        FindingChecks.Batch batch = findings.next(reader, map, rates.limitFor(worker, now));
         return checkTask(new RepairChecks.Hinted(batch.blobs()), worker, batch.spares(), now);
     }
 

@@ -108,9 +108,12 @@ final class RepairRates {
         idle = queue == 0;
     }
 
-    /** Bytes a second: the operator's limit, else what the workers have told; 0 for none. */
-    long limit(long now) {
-        return limit > 0 ? limit : limitOfAll(now);
+    /** Bytes a second: the operator's limit, else what the workers have told, of an idle store this one; 0 for none. */
+    long limitFor(NodeId worker, long now) {
+        long ofAll = limit > 0 ? limit : limitOfAll(now);
+        return ofAll > 0
+                ? ofAll
+                : Optional.ofNullable(workers.get(worker)).map(seen -> seen.figures().brakes().bytesPerSecond()).orElse(0L);
     }
 
     boolean idle() { return idle; }

@@ -50,13 +50,15 @@ final class Gate {
             this.since = since;
         }
 
-        /** The call has ended without a word of clients. */
-        void end() { ended(this); }
+        /** The call has ended without a word of clients. No rest follows: it may have waited for its deadline. */
+        void end() {
+            ended(this, Duration.ZERO);
+        }
 
         /** The call has ended, and the OSD at that address says this of its clients. */
         void end(String osd, Foreground seen) {
             heard(osd, seen, since);
-            ended(this);
+            ended(this, Duration.ofNanos(ticker.nanos() - since));
         }
     }
 
@@ -231,7 +233,10 @@ final class Gate {
         lastEndangered = call.endangered();
         call.bytes().forEach((one, length) -> {
             running.merge(one, 1, Integer::sum);
-            ofDisk(one).went(length, now);
+            // What does not wait for a limit must not run up a debt with it, which others would pay for hours.
+            if (!call.endangered()) {
+                ofDisk(one).went(length, now);
+            }
         });
         rate.went(call.allBytes(), now);
         return new Pass(Set.copyOf(call.bytes().keySet()), call.endangered(), now);
@@ -260,7 +265,7 @@ final class Gate {
         }
     }
 
-    private void ended(Pass pass) {
+    private void ended(Pass pass, Duration worked) {
         lock.lock();
         try {
             long now = ticker.nanos();
@@ -268,7 +273,7 @@ final class Gate {
             pass.disks.forEach(disk -> running.merge(disk, -1, Integer::sum));
             endedAt = now;
             waitingSince = now;
-            Duration rest = pace.rest(Duration.ofNanos(now - pass.since), pass.endangered);
+            Duration rest = pace.rest(worked, pass.endangered);
             resting = !rest.isZero();
             restUntil = now + rest.toNanos();
             restedNanos += rest.toNanos();

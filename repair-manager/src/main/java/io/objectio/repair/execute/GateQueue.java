@@ -3,6 +3,7 @@ package io.objectio.repair.execute;
 import io.objectio.common.id.DiskId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -52,9 +53,17 @@ final class GateQueue {
         return ticket;
     }
 
-    /** Whether none of those before it could go: one that waits for its disk holds up nobody. */
+    /**
+     * Whether none of those before it could go, or waits for one of its disks: a call to two would never find both free. One that waits for other disks holds up
+     * nobody, nor does an ordinary one hold up what is endangered.
+     */
     boolean isNext(Ticket ticket, Predicate<Call> couldGo) {
-        return waiting.stream().noneMatch(other -> other.due - ticket.due < 0 && couldGo.test(other.call));
+        return waiting.stream()
+                .noneMatch(other -> other.due - ticket.due < 0 && (couldGo.test(other.call) || keepsOut(other.call, ticket.call)));
+    }
+
+    private static boolean keepsOut(Call earlier, Call later) {
+        return (earlier.endangered() || !later.endangered()) && !Collections.disjoint(earlier.bytes().keySet(), later.bytes().keySet());
     }
 
     void leave(Ticket ticket) { waiting.remove(ticket); }

@@ -16,6 +16,7 @@ import io.objectio.protocol.osd.RebuildResult.SourceFault;
 import io.objectio.protocol.osd.RebuildResult.TargetResult;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
+import io.objectio.protocol.rpc.RpcException;
 import io.objectio.repair.budget.RepairConfig;
 import io.objectio.repair.plan.BlobPlan;
 import io.objectio.repair.plan.Outcome;
@@ -221,6 +222,9 @@ final class Rebuilding {
             if (failure != null) {
                 // Banned first, or the next call would take its place and wait as long.
                 refused(batch, String.valueOf(failure.getMessage()), made);
+                if (failure instanceof RpcException unsent && unsent.code() == RpcException.Code.UNREACHABLE) {
+                    batch.bytes().forEach(gate::refund);
+                }
                 pass.end();
                 cutOff.addAll(batch.plans());
             } else {
@@ -241,6 +245,7 @@ final class Rebuilding {
         answer.payload().release();
         pass.end();
         if (answer instanceof OsdResponse.Refused(var reason, var message)) {
+            batch.bytes().forEach(gate::refund);
             if (targetsFault(reason)) {
                 refused(batch, reason + ": " + message, made);
             } else {
@@ -282,9 +287,7 @@ final class Rebuilding {
                 }
                 case TargetResult.Failed failed -> {
                     // What was read in vain counts all the same.
-                    if (failed.reason() == Reason.TOO_FEW_SOURCES) {
-                        gate.refund(place.disk(), Math.max(0, length - result.bytesRead() / scheme.k()));
-                    }
+                    gate.refund(place.disk(), Math.max(0, length - result.bytesRead() / scheme.k()));
                     yield new Made(outcome(plan, failed, result.faults()), List::of, damaged(result), silent(result.faults()));
                 }
             };

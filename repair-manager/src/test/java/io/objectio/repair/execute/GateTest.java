@@ -8,6 +8,8 @@ import io.objectio.common.config.ByteSize;
 import io.objectio.protocol.osd.OsdResponse.Foreground;
 import io.objectio.repair.budget.RepairConfig;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -89,6 +91,36 @@ class GateTest {
 
         call(gate, 8, true, NOBODY);
         assertThat(gate.brakes().bytesPerSecond()).isEqualTo(500);
+    }
+
+    @Test
+    @DisplayName("R23: what is endangered passes a disk's limit, and leaves no debt that stops all other repair")
+    void rescueLeavesNoDebt() throws Exception {
+        Gate gate = gate(0, 100);
+        gate.enter(disk(7), to(7, 1L << 30, true)).orElseThrow().end();
+        assertThat(gate.enter(disk(7), to(7, 1, false))).isPresent();
+    }
+
+    @Test
+    @DisplayName("R22: a rescue that needs two busy disks is not passed on each in turn")
+    void callToTwoDisksGetsItsTurn() throws Exception {
+        Gate gate = gate(0, 0);
+        for (int i = 0; i < 5; i++) {
+            call(gate, 1, false, NOBODY);
+        }
+        List<Gate.Pass> running = new ArrayList<>();
+        for (int target : List.of(7, 7, 8, 8)) {
+            running.add(gate.enter(disk(target), to(target, 1, false)).orElseThrow());
+        }
+        var rescue = waiting(gate, new GateQueue.Call(Map.of(disk(7), 1L, disk(8), 1L), 1, true, true, 0));
+        running.getFirst().end();
+        var usual = waiting(gate, to(7, 1, false));
+        assertThat(usual).isNotDone();
+
+        running.getLast().end();
+
+        assertThat(rescue.get()).isPresent();
+        gate.limits(true, 0);
     }
 
     @Test
