@@ -42,8 +42,6 @@ final class DiskSlot {
     private Optional<Object> openFile = Optional.empty();
     /** The superblock file of what was found here and is not to be served; opening it again and again would only count its mounts. */
     private Optional<Object> keptOut = Optional.empty();
-    /** The disk of the open store has turned up at another path. */
-    private boolean seenElsewhere;
 
     DiskSlot(Path path) { this.path = path; }
 
@@ -147,12 +145,16 @@ final class DiskSlot {
         store = Optional.of(now);
         lastIdentity = Optional.of(now.identity());
         ticksAway = 0;
-        seenElsewhere = false;
     }
 
-    synchronized void seenElsewhere() { seenElsewhere = true; }
-
-    synchronized boolean wasSeenElsewhere() { return seenElsewhere; }
+    /** The store, for the caller to close; empty if somebody else is at work on the path. */
+    synchronized Optional<DiskStore> beginLettingGo() {
+        if (opening || store.isEmpty()) {
+            return Optional.empty();
+        }
+        opening = true;
+        return store;
+    }
 
     /** The disk is served at another path now. */
     synchronized void forget(DiskId disk) {

@@ -146,16 +146,15 @@ final class OsdDisks implements Disks, AutoCloseable {
         open(slot);
     }
 
-    /** The store that the slot holds open keeps the other path out: by its lock, or as it has come back under another device number. */
+    /** The store that the slot holds open keeps the lock that the other path waits for. */
     private boolean liesAtAnotherPath(DiskSlot slot) {
-        return (slot.wasSeenElsewhere() && !stillThere(slot))
-                || slots.stream().anyMatch(other -> other != slot && slot.isOpenFrom(superblockFile(other.path())));
+        return slots.stream().anyMatch(other -> other != slot && slot.isOpenFrom(superblockFile(other.path())));
     }
 
     /** A disk that failed by its I/O is opened anew if it can be written and read now, and stays FAILED until its inventory was compared. */
     private void reviveBeside(DiskSlot slot, DiskStore old) {
         beside(slot, () -> {
-            if (liesAtAnotherPath(slot)) {
+            if (!stillThere(slot) && liesAtAnotherPath(slot)) {
                 letGo(slot, old);
                 return;
             }
@@ -216,13 +215,13 @@ final class OsdDisks implements Disks, AutoCloseable {
         }
     }
 
-    /** For good, unless it is no copy: where the disk was, it is not any more, and the store there is about to be closed. */
+    /** For good, unless it is no copy: it has left the path where it is open, and has come here under another device number. */
     private void turnAway(DiskSlot slot, DiskIdentity found, Optional<Object> superblock, String why) {
         Optional<DiskSlot> holder = holder(slot, found.disk());
         if (!found.osd().equals(osd) || holder.filter(this::stillThere).isPresent()) {
             slot.keepOut(superblock);
         } else {
-            holder.ifPresent(DiskSlot::seenElsewhere);
+            holder.ifPresent(left -> left.beginLettingGo().ifPresent(old -> beside(left, () -> letGo(left, old))));
         }
         refused(slot, DiskState.AWAY, why, RETRY_REFUSED);
     }

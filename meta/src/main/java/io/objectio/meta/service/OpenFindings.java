@@ -33,6 +33,8 @@ final class OpenFindings {
     private final Set<ShardId> resting = new LinkedHashSet<>();
     /** Of the last waking, and not settled. */
     private final Set<ShardId> awake = new HashSet<>();
+    /** Once is enough: no slot names a stand-in either, and that may be waited for. */
+    private final Set<ShardId> triedWithoutDisk = new HashSet<>();
     private int settledAwake;
     private long restingSince;
     private String lastCause = "";
@@ -47,6 +49,7 @@ final class OpenFindings {
     /** It is good, or deleted, or the rows tell of it now. */
     void settle(ShardId shard) {
         open.remove(shard);
+        triedWithoutDisk.remove(shard);
         settledAwake += awake.remove(shard) ? 1 : 0;
         resting.remove(shard);
     }
@@ -74,7 +77,7 @@ final class OpenFindings {
             DiskId disk = Objects.requireNonNull(open.get(shard)).disk();
             if (map.disk(disk).filter(row -> row.state() != DiskState.FAILED).isEmpty()) {
                 settle(shard);
-            } else if ((map.there(disk) || hasLeft(map, shard, disk)) && woken.size() < MAX_WOKEN) {
+            } else if (woken.size() < MAX_WOKEN && (map.there(disk) || (hasLeft(map, shard, disk) && triedWithoutDisk.add(shard)))) {
                 resting.remove(shard);
                 woken.add(shard);
             }
@@ -105,6 +108,7 @@ final class OpenFindings {
     void clear() {
         open.clear();
         resting.clear();
+        triedWithoutDisk.clear();
         awake.clear();
     }
 }

@@ -68,6 +68,8 @@ class OpenFindingsTest {
         ShardId shard = resting(1);
         assertThat(open.wake(withFirstSlotOn(DISK), REST)).isEmpty();
         assertThat(open.wake(withFirstSlotOn(new DiskId(1, 2)), 2 * REST)).containsExactly(shard);
+        open.rest(shard, "no answer", 2 * REST);
+        assertThat(open.wake(withFirstSlotOn(new DiskId(1, 2)), 3 * REST)).as("it lies on a stand-in").isEmpty();
     }
 
     private static ClusterMap withFirstSlotOn(DiskId disk) {

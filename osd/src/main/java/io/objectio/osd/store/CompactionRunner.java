@@ -59,6 +59,8 @@ final class CompactionRunner {
     private final Set<Long> unreadable = ConcurrentHashMap.newKeySet();
     /** Segments that are left alone as long, or until this shard of theirs is replaced or deleted. */
     private final Map<Long, ShardId> damaged = new ConcurrentHashMap<>();
+    /** Segments whose read error has counted against the disk: tried together each hour, three old ones would fail it. */
+    private final Set<Long> counted = ConcurrentHashMap.newKeySet();
     private int ticks;
     private final AtomicInteger ticksToSkip = new AtomicInteger();
     /** The last look at a disk that nobody writes to found nothing to do. */
@@ -208,7 +210,9 @@ final class CompactionRunner {
                 }
                 case SegmentCompactor.Result.Unreadable(DiskIoException failure, boolean again) -> {
                     log.warn("segment cannot be read and is not compacted disk={} segment={} triedAgain={}", disk, segment, again, failure);
-                    health.readFailed(failure);
+                    if (counted.add(segment)) {
+                        health.readFailed(failure);
+                    }
                     if (!again) {
                         unreadable.add(segment);
                     }

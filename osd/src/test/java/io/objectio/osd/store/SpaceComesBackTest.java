@@ -202,6 +202,8 @@ class SpaceComesBackTest extends CompactingStoreFixture {
         assertThat(store.stats().state()).isEqualTo(DiskState.SUSPECT);
         assertThat(store.segments()).extracting(SegmentFigures::segment).contains(bad);
         assertThat(store.stats().logBytes()).isLessThan(10L << 20);
+        pass(store, 7200);
+        assertThat(store.stats().state()).as("the same fault does not count again").isEqualTo(DiskState.HEALTHY);
         disk.noFault();
         pass(store, 3600);
         assertThat(store.segments()).as("an hour after the fault has passed").extracting(SegmentFigures::segment).doesNotContain(bad);
