@@ -142,7 +142,7 @@ public final class MetaMain {
         log.warn("its folder is kept aside and it joins anew node={} cause=\"{}\"", config.node(),
                 later.map(at -> "its group was given up for lost; the one at " + at + " took its place")
                         .orElse("it was taken out of the group"));
-        RaftMember.putAside(config.dataDir());
+        RaftMember.putAside(config.dataDir(), config.cluster().clusterId());
         return true;
     }
 

@@ -5,6 +5,7 @@ import io.objectio.common.files.FileLookup;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.raft.FolderCopy;
+import io.objectio.meta.raft.RaftMember;
 import io.objectio.meta.raft.RaftMemberConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ final class LostMetadata {
     }
 
     private boolean isGone() throws IOException {
-        return !FileLookup.isDirectory(config.meta()) || FileLookup.list(config.meta()).isEmpty();
+        return !FileLookup.isDirectory(config.meta()) || RaftMember.isEmpty(config.meta());
     }
 
     private boolean accepted() { return config.survivor().filter(RaftMemberConfig.Begin.AsSurvivor::acceptLoss).isPresent(); }

@@ -199,7 +199,7 @@ final class MembersCare implements AutoCloseable {
             Invitation invitation = joining.invitation(member.node());
             // Only now is it sure that the names are elsewhere.
             if (RaftMember.inUse(folder.get())) {
-                RaftMember.putAside(folder.get());
+                RaftMember.putAside(folder.get(), invitation.cluster());
             }
             // Of another member's time here: MovedMembers must not take it for this one's word.
             Files.deleteIfExists(StoreFile.in(folder.get()));
@@ -239,10 +239,10 @@ final class MembersCare implements AutoCloseable {
         return taken;
     }
 
-    /** Never where a disk that was mounted late has metadata of a later group: that may be all there is of it. */
+    /** Never where a disk that was mounted late has metadata of a later group or another cluster: that may be all there is of it. */
     private List<Path> free(List<Path> disks, Set<Path> taken) {
         return disks.stream().filter(MetadataDisks::isThere).map(MetadataCopies::folder).filter(folder -> !taken.contains(folder))
-                .filter(folder -> MetadataCopies.find(folder).filter(found -> found.generation() > generation).isEmpty()).toList();
+                .filter(folder -> MetadataCopies.find(folder).filter(found -> found.generation() > generation || !found.cluster().equals(group.cluster())).isEmpty()).toList();
     }
 
     @Override

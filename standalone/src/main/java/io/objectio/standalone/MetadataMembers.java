@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.MetaConfig;
@@ -62,6 +63,8 @@ final class MetadataMembers implements AutoCloseable {
                         .map(member -> MetadataMember.ofGroup(member.node(), member.raftPort(), member.folder(), around, care::lookNow))
                         .toList();
     }
+
+    ClusterId cluster() { return roster.store().cluster(); }
 
     boolean alone() { return members.size() == 1; }
 

@@ -108,7 +108,7 @@ public final class FolderCopy {
         Path log = copy.resolve(current(group));
         boolean anew = !FileLookup.isDirectory(log);
         if (anew) {
-            // Of another group, if of any.
+            refuseStranger(copy);
             StableFiles.deleteTree(copy);
             for (Path directory : List.of(copy, copy.resolve(RAFT), copy.resolve(RAFT).resolve(group.toString()), log)) {
                 StableFiles.createDirectory(directory);
@@ -131,6 +131,27 @@ public final class FolderCopy {
         new LatestLink(copy.resolve(RAFT), Path.of("..", IDENTITY.getFirst())).show(last);
         scrub.step(copy, taken);
         return last;
+    }
+
+    /** Only a group of this cluster that was given up makes way. A disk that was mounted late may have all that is left of another. */
+    private void refuseStranger(Path copy) throws IOException {
+        Optional<Identity> there = identity(copy).filter(found -> !found.group().equals(group));
+        if (there.isPresent() && identity(member)
+                .filter(own -> own.cluster().equals(there.get().cluster()) && own.generation() > there.get().generation()).isEmpty()) {
+            throw new IOException(copy + " holds other metadata, of cluster " + there.get().cluster() + " in generation "
+                    + there.get().generation() + ": it is left as it is");
+        }
+    }
+
+    private static Optional<Identity> identity(Path folder) throws IOException {
+        if (!MemberFolder.inUse(folder)) {
+            return Optional.empty();
+        }
+        try (TwinFile identity = new TwinFile(folder, "identity", MemberFolder.IDENTITY_KIND)) {
+            return identity.read().map(Identity::decode);
+        } catch (TwinFile.DamagedException | WireException e) {
+            return Optional.empty();
+        }
     }
 
     private LogPosition copyLog(Path target, LogPosition checkpoint) throws IOException {
@@ -197,14 +218,9 @@ public final class FolderCopy {
     /** What is in a folder, if it is a copy that can be used. */
     public static Optional<Found> find(Path copy) throws IOException {
         Optional<LogPosition> last = LatestLink.find(copy.resolve(RAFT));
-        if (last.isEmpty() || !MemberFolder.inUse(copy)) {
-            return Optional.empty();
-        }
-        try (TwinFile identity = new TwinFile(copy, "identity", MemberFolder.IDENTITY_KIND)) {
-            return identity.read().map(Identity::decode).map(found -> new Found(copy, found.cluster(), found.generation(), last.get()));
-        } catch (TwinFile.DamagedException | WireException e) {
-            return Optional.empty();
-        }
+        return last.isEmpty()
+                ? Optional.empty()
+                : identity(copy).map(found -> new Found(copy, found.cluster(), found.generation(), last.get()));
     }
 
     /** Before a member starts: takes damaged entries of its log from copies, the latest first. What none of them has is left for the start to judge. */

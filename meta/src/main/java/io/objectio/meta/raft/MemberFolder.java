@@ -84,6 +84,12 @@ final class MemberFolder implements AutoCloseable {
         return Files.exists(root.resolve("identity.a")) || Files.exists(root.resolve("identity.b"));
     }
 
+    /** What a folder may hold that has no member. */
+    static boolean isNothing(Path file) {
+        String name = file.getFileName().toString();
+        return name.equals("lock") || name.endsWith(".new") || name.startsWith(FORMER);
+    }
+
     private static StartRefused locked(Path root) {
         return new StartRefused(ExitCode.REFUSED, "The metadata folder " + root + " is in use by another process. Stop that one first.");
     }
@@ -119,8 +125,12 @@ final class MemberFolder implements AutoCloseable {
      * Makes room for a new life: what is here is of a group that the cluster has left behind. It stays in {@code former-...}, the identity goes
      * there last, so that a crash in the middle is gone on with.
      */
-    void putAside() throws IOException, StartRefused {
+    void putAside(ClusterId cluster) throws IOException, StartRefused {
         Identity old = identity();
+        if (!old.cluster().equals(cluster)) {
+            throw new StartRefused(ExitCode.REFUSED,
+                    "The metadata folder " + root + " is of cluster " + old.cluster() + ", not of " + cluster + ": nothing was changed.");
+        }
         Path aside = root.resolve(FORMER + old.peerName() + "-generation-" + old.generation());
         StableFiles.createDirectories(aside);
         List<Path> found = StableFiles.list(root);
@@ -196,7 +206,7 @@ final class MemberFolder implements AutoCloseable {
     private Identity newIdentity(RaftMemberConfig config, RandomSource random) throws IOException, StartRefused {
         for (Path left : StableFiles.list(root)) {
             String name = left.getFileName().toString();
-            if (!name.equals("lock") && !name.endsWith(".new") && !name.startsWith(FORMER)) {
+            if (!isNothing(left)) {
                 throw new StartRefused(ExitCode.REFUSED,
                         "The metadata folder " + root + " holds " + name + " but no identity: a part of it was"
                                 + " removed. Put identity.a or identity.b back, or start with an empty folder as a new member.");

@@ -205,10 +205,15 @@ public final class RaftMember<R> implements AutoCloseable {
         }
     }
 
+    /** Would a start take the folder for one without a member? */
+    public static boolean isEmpty(Path directory) throws IOException {
+        return StableFiles.list(directory).stream().allMatch(MemberFolder::isNothing);
+    }
+
     /** Keeps what the folder holds aside, so that the node can enter the group that the cluster has by now. */
-    public static void putAside(Path directory) throws IOException, StartRefused {
+    public static void putAside(Path directory, ClusterId cluster) throws IOException, StartRefused {
         try (MemberFolder folder = MemberFolder.open(directory)) {
-            folder.putAside();
+            folder.putAside(cluster);
         }
     }
 

@@ -135,6 +135,21 @@ class FolderCopyTest {
     }
 
     @Test
+    void leavesTheMetadataOfAnotherStoreAlone() throws Exception {
+        Path other = directory.resolve("other");
+        try (Members.Member running = Members.startAlone(other)) {
+            running.awaitReady();
+        }
+        try (Members.Member running = Members.startAlone(directory.resolve("member"))) {
+            running.awaitReady();
+            put(running, 1);
+            running.raft().checkpoint().get(20, TimeUnit.SECONDS);
+            assertThatThrownBy(() -> running.raft().folderCopy().refresh(other)).hasMessageContaining("holds other metadata");
+        }
+        assertThat(other.resolve("guard.a")).exists();
+    }
+
+    @Test
     void makesNothingWhereTheDiskIsGoneAndReplacesNothing() throws Exception {
         try (Members.Member running = Members.startAlone(directory.resolve("member"))) {
             running.awaitReady();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.files.Trees;
+import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.RandomSource;
@@ -145,9 +146,10 @@ class SoleSurvivorTest {
         int other = (index + 1) % peers.size();
         Path old = copy(other);
         assertThat(RaftMember.generation(old)).isEqualTo(1);
-        RaftMember.putAside(old);
-        assertThat(RaftMember.inUse(old)).isFalse();
+        assertThatThrownBy(() -> RaftMember.putAside(old, new ClusterId(9, 9))).hasMessageContaining("nothing was changed");
         Invitation invitation = survivor.raft().invite(peers.get(other).node()).get(20, TimeUnit.SECONDS);
+        RaftMember.putAside(old, FolderCopy.find(old).orElseThrow().cluster());
+        assertThat(RaftMember.inUse(old)).isFalse();
         assertThat(invitation.generation()).isEqualTo(2);
         Members.Member back = start(other, new Begin.AsNewcomer(invitation));
         survivor.raft().admit(peers.get(other), invitation.incarnation()).get(30, TimeUnit.SECONDS);
