@@ -85,6 +85,10 @@ final class RosterMaker {
         for (Path path : paths) {
             refuseUnlessEmpty(path);
         }
+        if (Files.exists(config.credentials())) {
+            throw new StartRefused(ExitCode.REFUSED, config.credentials() + " is there, and a new store would write its keys over it:"
+                    + " nothing was touched. Name another directory with --data, or move that file away.");
+        }
         List<StoreFile.Entry> entries = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {
             entries.add(new StoreFile.Entry(new OsdId("osd" + (i / StandaloneConfig.DISKS_PER_OSD + 1)), paths.get(i)));

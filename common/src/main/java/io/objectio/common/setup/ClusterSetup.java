@@ -65,10 +65,15 @@ public final class ClusterSetup {
     /**
      * Makes what is missing. All metadata nodes have to be named, each time.
      *
-     * @throws ConfigException if what is there cannot be read
+     * @throws ConfigException if what is there cannot be read, or a key has been taken away
      */
     public Made make(List<Node> nodes) throws IOException, ConfigException {
         List<String> done = new ArrayList<>();
+        refuseWithout("ca.pem", Path.of("ca.crt"));
+        for (Node node : nodes) {
+            refuseWithout("cluster.secret", Path.of(node.name(), "cluster.secret"));
+            refuseWithout(CredentialsFile.NAME, Path.of(node.name(), "administrator.json"));
+        }
         Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         if (!FileLookup.exists(folder.resolve("ca.pem"))) {
             done.add("made the cluster's certificate authority, ca.pem: keep it in a safe place, off the hosts");
@@ -84,6 +89,14 @@ public final class ClusterSetup {
             make(node, nodes, credentials, done);
         }
         return new Made(credentials, done);
+    }
+
+    /** A new one would be that of another cluster, and take the place of all that was made from the old. */
+    private void refuseWithout(String name, Path madeOfIt) throws IOException, ConfigException {
+        if (FileLookup.exists(folder.resolve(madeOfIt)) && !FileLookup.exists(folder.resolve(name))) {
+            throw new ConfigException(List.of(folder.resolve(name) + " is missing, though " + madeOfIt
+                    + " was made from it: nothing was changed. Put it back; for a new cluster name another folder"));
+        }
     }
 
     private Credentials credentials(List<Node> nodes, List<String> done) throws IOException, ConfigException {

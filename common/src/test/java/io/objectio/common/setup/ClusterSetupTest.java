@@ -1,6 +1,7 @@
 package io.objectio.common.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.config.Credentials;
 import io.objectio.common.config.CredentialsFile;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterSetupTest {
     private static final ClusterSetup.Node META = new ClusterSetup.Node("meta", "meta1", "h1:9101");
@@ -46,6 +49,16 @@ class ClusterSetupTest {
         Credentials read = CredentialsFile.read(directory.resolve("c/credentials.json")).orElseThrow();
         assertThat(read.meta()).isEqualTo("h1:9101");
         assertThat(read.clusterCaFile()).contains(directory.resolve("c/ca.crt"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ca.pem", "cluster.secret", "credentials.json"})
+    void aKeyThatIsKeptElsewhereIsNotMadeAnew(String name) throws Exception {
+        make(META);
+        Files.delete(directory.resolve("c").resolve(name));
+
+        assertThatThrownBy(() -> make(META, OSD)).hasMessageContaining(name + " is missing");
+        assertThat(directory.resolve("c").resolve(name)).doesNotExist();
     }
 
     @Test
