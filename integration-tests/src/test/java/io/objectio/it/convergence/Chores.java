@@ -31,7 +31,7 @@ final class Chores {
         cluster.read(reader -> reader.garbage(Instant.EPOCH, 1))
                 .forEach(blob -> cluster.lead(new Command.CondemnBlobs(Duration.ZERO, List.of(blob))));
         working().forEach(disk -> {
-            if (cluster.ask(new MetaRequest.GetCondemned(disk.id, PAGE)) instanceof MetaResponse.CondemnedAre(var shards)
+            if (cluster.ask(new MetaRequest.GetCondemned(disk.id, PAGE)) instanceof MetaResponse.CondemnedAre(var _, var shards)
                     && !shards.isEmpty()) {
                 shards.forEach(disk::delete);
                 cluster.submit(new Mutation.ShardsDeleted(disk.id, disk.life, shards));

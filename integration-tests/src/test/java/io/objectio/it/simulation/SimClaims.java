@@ -101,7 +101,7 @@ final class SimClaims {
                 throw new Violation("the metadata has shard " + claim.shard() + " on disk " + osd.id() + ", where it is not");
             }
         }
-        if (reader.answer(new MetaRequest.GetCondemned(osd.id(), 10_000)) instanceof MetaResponse.CondemnedAre(var shards)) {
+        if (reader.answer(new MetaRequest.GetCondemned(osd.id(), 10_000)) instanceof MetaResponse.CondemnedAre(var _, var shards)) {
             for (ShardId shard : shards) {
                 if (claims.contains(new SimOsd.Durable(osd.id(), osd.incarnation(), shard))) {
                     throw new Violation("shard " + shard + " on disk " + osd.id() + " is named by a row and condemned");

@@ -162,7 +162,7 @@ final class SimRemoval {
             if (!world.down.contains(osd)) {
                 List<ShardId> doomed = List.of();
                 try (MetaReader reader = world.meta.read()) {
-                    if (reader.answer(new MetaRequest.GetCondemned(osd.id(), 100)) instanceof MetaResponse.CondemnedAre(var shards)
+                    if (reader.answer(new MetaRequest.GetCondemned(osd.id(), 100)) instanceof MetaResponse.CondemnedAre(var _, var shards)
                             && !shards.isEmpty()) {
                         checkUnnamed(reader, osd.id(), shards);
                         doomed = shards;

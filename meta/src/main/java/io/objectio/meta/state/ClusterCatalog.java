@@ -48,6 +48,9 @@ final class ClusterCatalog {
             ForgottenCatalog.begin(step);
             // What they wrote last is taken in only once they have ended, and a gateway keeps its session for an hour.
             SessionCatalog.endGateways(step);
+            if (!CondemnedCatalog.isEmpty(step.rows())) {
+                TaskCatalog.beginAnew(step.rows(), TaskCatalog.forgetCopies());
+            }
             put(step.rows(), new Identity(now.cluster(), before + 1));
         });
         return new MutationAnswer.Done();

@@ -159,6 +159,17 @@ final class CondemnedCatalog {
         return true;
     }
 
+    /** Takes the mark of that row away if it is of an earlier generation, and its blob stays. */
+    static void forgetIfOld(Step step, byte[] key, byte[] value) {
+        FieldReader in = KeyReader.at(key, KeyReader.GROUP_BYTES);
+        ShardId shard = in.shard();
+        Mark mark = Mark.of(value);
+        if (mark.session().generation() < step.generation() && BlobCatalog.findKept(step.rows(), shard.pg(), shard.blob()).isPresent()) {
+            DiskId disk = Fields.getDisk(in);
+            remove(step.rows(), shard, disk, Map.of(Fields.getIncarnation(in), mark));
+        }
+    }
+
     /** The row of a condemned blob goes when no shard of it is marked any more. */
     private static void forgetBlob(RowBatch rows, PgId pg, BlobId blob) {
         byte[] prefix = Keys.blob(pg, blob);
@@ -174,9 +185,12 @@ final class CondemnedCatalog {
         return !rows.any(Family.TASKS, from, Keys.behind(Keys.start().u8(TaskCatalog.DELETED_INDEX).toArray()));
     }
 
-    /** Shards that the disk should delete now: those not deleted yet, and for the last time those whose sessions have all ended. */
+    /** Shards that the disk should delete now: those not deleted yet, and for the last time those whose sessions have all ended. None before old marks are sorted out. */
     static List<ShardId> find(Rows rows, DiskId disk, int limit) {
         List<ShardId> shards = new ArrayList<>();
+        if (rows.get(Family.TASKS, TaskCatalog.forgetCopies()).isPresent()) {
+            return shards;
+        }
         byte[] doomed = index(TaskCatalog.DOOMED_INDEX, disk).toArray();
         take(rows, doomed, Keys.behind(doomed), doomed.length, limit, shards);
         byte[] deleted = index(TaskCatalog.DELETED_INDEX, disk).toArray();

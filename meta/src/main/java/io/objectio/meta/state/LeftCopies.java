@@ -1,6 +1,7 @@
 package io.objectio.meta.state;
 
 import io.objectio.common.cluster.PgRow;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
@@ -10,8 +11,11 @@ import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowBatch;
 import io.objectio.meta.store.RowCursor;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** What is to be put right behind a move, blob by blob: tasks that go on by a cursor. */
 final class LeftCopies {
@@ -25,12 +29,13 @@ final class LeftCopies {
         static final Place DONE = new Place(Optional.empty(), true);
     }
 
-    /** Condemns the copies that a disk still has of a slot's shards, as far as nothing names them. */
+    /** Condemns the copies that a disk still has of a slot's shards, as far as nothing names them and the shard is there without them. What is passed
+     * over, and all after a recovery, is left to the search for orphans. */
     static Place condemn(Step step, PgId id, int slot, DiskId disk, Incarnation incarnation, Optional<byte[]> behind) {
         RowBatch rows = step.rows();
         Optional<PgRow> pg = PlacementCatalog.pg(rows, id).filter(row -> !row.slots().get(slot).names(disk));
         boolean sameLife = PlacementCatalog.disk(rows, disk).filter(row -> row.incarnation().equals(incarnation)).isPresent();
-        if (pg.isEmpty() || !sameLife) {
+        if (pg.isEmpty() || !sameLife || RemovalSwitch.recovered(rows, step.generation())) {
             return Place.DONE;
         }
         byte[] all = Keys.pg(id);
@@ -38,6 +43,8 @@ final class LeftCopies {
         byte[] last = behind.orElse(all);
         // One look in place of one for each blob.
         boolean excepted = BlobCatalog.anyException(rows, id);
+        Map<DiskId, Boolean> seenThere = new HashMap<>();
+        Predicate<DiskId> there = one -> seenThere.computeIfAbsent(one, _ -> SlotMoves.there(rows, one));
         try (RowCursor cursor = rows.cursor(Family.BLOBS, behind.map(Keys::next).orElse(all), Keys.behind(all))) {
             for (; cursor.valid(); cursor.next()) {
                 if (!step.hasRoom() || ++seen > MAX_ROWS_PER_STEP) {
@@ -46,9 +53,30 @@ final class LeftCopies {
                 last = cursor.key();
                 BlobId blob = KeyReader.at(last, all.length).blob();
                 List<ShardException> exceptions = excepted ? BlobCatalog.exceptions(rows, id, blob) : List.of();
-                if (!ShardHomes.named(pg.get(), exceptions, slot, disk)) {
+                Slot now = pg.get().slots().get(slot);
+                boolean spare = ShardHomes.of(exceptions, slot).map(row -> row.elsewhere().filter(at -> there.test(at.disk())).isPresent())
+                        .orElseGet(() -> there.test(now.home(blob)) || now.previous().filter(there).isPresent());
+                if (spare && !ShardHomes.named(pg.get(), exceptions, slot, disk)) {
                     CondemnedCatalog.condemn(step, new ShardId(id, blob, slot), disk, incarnation);
                 }
+            }
+        }
+        return Place.DONE;
+    }
+
+    /**
+     * After a recovery, takes back the condemnation of copies too many: in the part of the log that is lost, one may have been made anew and be the only one.
+     */
+    static Place forgetOld(Step step, Optional<byte[]> behind) {
+        byte[] last = behind.orElse(Keys.all());
+        int seen = 0;
+        try (RowCursor cursor = step.rows().cursor(Family.CONDEMNED, behind.map(Keys::next).orElse(Keys.all()), Keys.behind(Keys.all()))) {
+            for (; cursor.valid(); cursor.next()) {
+                if (!step.hasRoom() || ++seen > MAX_ROWS_PER_STEP) {
+                    return new Place(Optional.of(last), false);
+                }
+                last = cursor.key();
+                CondemnedCatalog.forgetIfOld(step, last, cursor.value());
             }
         }
         return Place.DONE;

@@ -72,7 +72,7 @@ public final class MetaReader implements AutoCloseable {
             case MetaRequest.GetMap _ -> new MetaResponse.MapIs(map());
             case MetaRequest.GetAccounts _ -> AccountCatalog.all(view);
             case MetaRequest.GetCondemned(var disk, var limit) ->
-                new MetaResponse.CondemnedAre(CondemnedCatalog.find(view, disk, Math.clamp(limit, 0, MAX_CONDEMNED)));
+                new MetaResponse.CondemnedAre(generation(), CondemnedCatalog.find(view, disk, Math.clamp(limit, 0, MAX_CONDEMNED)));
             case MetaRequest.CompareInventory compare -> InventoryReader.compare(view, compare);
             case MetaRequest.ListRepairBlobs(var pg, var after, var gone, var limit) ->
                 repairBlobs(pg, new RepairCatalog(view).page(pg, after, gone, limit));

@@ -35,6 +35,7 @@ import java.util.Optional;
  * 6 tidy          : PG 8, slot 1                    exception rows that say what the slot has come to say
  * 7 forget losses :                                 losses so long ago that nobody can be late with a word of before
  * 8 forget disk   : disk 16                         marks of shards that were to be deleted on a disk that was removed
+ * 9 forget copies :                                 marks of copies too many that are older than a recovery
  * </pre>
  */
 final class TaskCatalog {
@@ -46,6 +47,7 @@ final class TaskCatalog {
     private static final int TIDY = 6;
     private static final int FORGET_LOSSES = 7;
     private static final int FORGET_DISK = 8;
+    private static final int FORGET_COPIES = 9;
     /** Kinds from here on are no tasks but indexes. */
     private static final int FIRST_INDEX_KIND = 0x80;
     /** Blobs without owner by time: {@link GarbageCatalog}. */
@@ -85,6 +87,8 @@ final class TaskCatalog {
 
     static byte[] forgetLosses() { return Keys.start().u8(FORGET_LOSSES).toArray(); }
 
+    static byte[] forgetCopies() { return Keys.start().u8(FORGET_COPIES).toArray(); }
+
     /** Leaves a task with a place to the leader, from the beginning even if it is there already. */
     static void beginAnew(RowBatch rows, byte[] task) {
         long steps = rows.get(Family.TASKS, task).map(value -> RowFields.reader(value).i64() + 1).orElse(0L);
@@ -117,13 +121,17 @@ final class TaskCatalog {
     private static Optional<byte[]> goOn(Step step, byte[] task, byte[] value) throws Refusal {
         FieldReader in = KeyReader.at(task, KeyReader.GROUP_BYTES);
         int kind = in.u8();
-        if (kind != LEFT_COPIES && kind != TIDY && kind != FORGET_LOSSES) {
+        if (kind != LEFT_COPIES && kind != TIDY && kind != FORGET_LOSSES && kind != FORGET_COPIES) {
             return carryOut(step, task) ? Optional.empty() : Optional.of(RowFields.ofLong(RowFields.toLong(value) + 1));
         }
         FieldReader before = RowFields.reader(value);
         long steps = before.i64();
         Optional<byte[]> behind = before.optional(field -> field.bytes().toArray());
-        LeftCopies.Place place = kind == FORGET_LOSSES ? LostCatalog.forget(step, behind) : goOnWithCopies(step, kind, in, behind);
+        LeftCopies.Place place = switch (kind) {
+            case FORGET_LOSSES -> LostCatalog.forget(step, behind);
+            case FORGET_COPIES -> LeftCopies.forgetOld(step, behind);
+            default -> goOnWithCopies(step, kind, in, behind);
+        };
         return place.done() ? Optional.empty() : Optional.of(at(steps + 1, place.behind()));
     }
 

@@ -5,10 +5,12 @@ import static io.objectio.meta.state.StateDriver.PG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.Slot;
+import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.SessionId;
 import io.objectio.meta.command.Command;
 import io.objectio.protocol.meta.Mutation;
+import io.objectio.protocol.meta.Mutation.BlobRef;
 import io.objectio.protocol.meta.MutationAnswer;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,57 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** No copy is listed for deletion that the rows count on, or that may be the last one. */
 class NeededCopiesTest extends SlotFixture {
+    private void movedToB() {
+        begin(B);
+        advance(Optional.empty(), second, first, second);
+        end();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCopyThatWasLeftBeforeARecoveryMayBeNeededAgain(boolean markedAlready) {
+        movedToB();
+        if (markedAlready) {
+            driver.finishTasks();
+            assertThat(condemned(1)).containsExactly(first, second);
+        }
+
+        driver.lead(new Command.BeginGeneration(1));
+        assertThat(condemned(1)).isEmpty();
+        driver.finishTasks();
+        driver.lead(new Command.ResumeRemoval(2));
+
+        assertThat(condemned(1)).isEmpty();
+        lost(first, B);
+        driver.submitWithout(placed(first, A));
+        assertThat(exceptions("first")).containsExactly(elsewhere(A));
+    }
+
+    @Test
+    void whatWasGivenUpBeforeARecoveryGoesAfterIt() {
+        BlobId blob = driver.nextBlob();
+        driver.submit(new Mutation.GiveUpBlobs(List.of(new BlobRef(StateDriver.PG, blob, List.of(A)))));
+        driver.lead(new Command.BeginGeneration(1));
+        driver.finishTasks();
+        assertThat(condemned(1)).containsExactly(blob);
+    }
+
+    @Test
+    void aCopyThatAMoveLeftStaysWhereTheNewOneIsLostMeanwhile() {
+        movedToB();
+        lost(first, B);
+        driver.finishTasks();
+        assertThat(condemned(1)).containsExactly(second);
+    }
+
+    @Test
+    void copiesThatAMoveLeftStayWhereTheNewDiskFailsMeanwhile() {
+        movedToB();
+        fail(7);
+        driver.finishTasks();
+        assertThat(condemned(1)).isEmpty();
+    }
+
     @Test
     void aCopyThatAMoveMadeAnewIsNotDeletedOnceMore() {
         deletedOnce();

@@ -32,12 +32,15 @@ final class CondemnedSweep {
 
     private final MetaChannel meta;
     private final Disks disks;
+    /** Another node may give the list than has answered the heartbeat. */
+    private final SeenGeneration generations;
     private final ReportTimings timings;
     private final CallTurns turns = new CallTurns();
     private final Set<DiskId> running = ConcurrentHashMap.newKeySet();
     private final Map<DiskId, Mutation.ShardsDeleted> unanswered = new ConcurrentHashMap<>();
 
-    CondemnedSweep(MetaChannel meta, Disks disks, ReportTimings timings) {
+    CondemnedSweep(MetaChannel meta, Disks disks, SeenGeneration generations, ReportTimings timings) {
+        this.generations = generations;
         this.meta = meta;
         this.disks = disks;
         this.timings = timings;
@@ -65,7 +68,7 @@ final class CondemnedSweep {
                 .inTurn(() -> meta.ask(new MetaRequest.GetCondemned(disk, PAGE), MetaResponse.CondemnedAre.class, timings.callDeadline()))
                 .thenCompose(condemned -> {
                     List<ShardId> doomed = condemned.shards();
-                    if (doomed.isEmpty() || doomed.equals(before)) {
+                    if (doomed.isEmpty() || doomed.equals(before) || !generations.accepts(condemned.generation())) {
                         return CompletableFuture.completedFuture(null);
                     }
                     return store.delete(doomed).thenCompose(results -> report(store, doomed, results));

@@ -101,7 +101,7 @@ public final class MetaReporter implements AutoCloseable {
                 store -> comparedWithMeta(store, compared));
         this.slow = new SlowDisks(slow);
         this.generations = new SeenGeneration(disks);
-        this.sweep = new CondemnedSweep(meta, disks, timings);
+        this.sweep = new CondemnedSweep(meta, disks, generations, timings);
         this.mapWatcher = new MapWatcher(meta, fence, timings, ticker, scheduler, this::compareWithMap);
     }
 

@@ -37,6 +37,8 @@ public final class FakeMeta implements Rpc {
     /** What a disk lacks that is compared, unless it says that it has it. */
     public List<ShardId> lacking = List.of();
     public List<DiskId> condemnedDisks = List.of();
+    /** The generation of who gives the lists of what is condemned, if another than the map's. */
+    public Optional<Integer> listsOf = Optional.empty();
     public DiskPace peers = DiskPace.UNKNOWN;
     public boolean down;
     public boolean known = true;
@@ -77,7 +79,7 @@ public final class FakeMeta implements Rpc {
                 yield held;
             }
             case MetaRequest.GetCondemned(_, int limit) ->
-                done(new MetaResponse.CondemnedAre(condemned.stream().limit(limit).toList()));
+                done(new MetaResponse.CondemnedAre(listsOf.orElse(map.epoch().generation()), condemned.stream().limit(limit).toList()));
             case MetaRequest.CompareInventory _ when !compares -> done(new MetaResponse.Failed(MetaError.NO_QUORUM, "not now"));
             case MetaRequest.CompareInventory(_, var after, _, var present) -> done(new MetaResponse.InventoryCompared(
                     after.isEmpty() ? lacking.stream().filter(shard -> !present.contains(shard)).toList() : List.of(), Optional.empty()));

@@ -164,8 +164,13 @@ class MetaReporterTest {
         assertThat(store.generation).isZero();
 
         meta.map = FakeMeta.map(Epoch.of(2, 1), List.of());
+        meta.listsOf = Optional.of(1);
         pass(3);
         assertThat(fence.look()).isTrue();
+        assertThat(meta.condemned).as("the list is of the old one").containsExactly(shard);
+
+        meta.listsOf = Optional.empty();
+        pass(3);
         assertThat(meta.condemned).isEmpty();
     }
 

@@ -120,7 +120,8 @@ public sealed interface MetaResponse extends Message {
         public HeartbeatSeen { condemned = List.copyOf(condemned); }
     }
 
-    record CondemnedAre(List<ShardId> shards) implements MetaResponse {
+    /** generation: of the metadata that says so; nothing is deleted by the word of an older one than the OSD knows. */
+    record CondemnedAre(int generation, List<ShardId> shards) implements MetaResponse {
         public CondemnedAre { shards = List.copyOf(shards); }
     }
 

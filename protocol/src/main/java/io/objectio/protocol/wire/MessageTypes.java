@@ -88,7 +88,7 @@ final class MessageTypes {
     static final int MAP_UNCHANGED = 0x0453;
     static final int ACCOUNTS_ARE = 0x040d;
     static final int HEARTBEAT_SEEN = 0x040e;
-    static final int CONDEMNED_ARE = 0x040f;
+    static final int CONDEMNED_ARE = 0x0468;
     static final int OBJECT_PARTS = 0x0450;
     static final int SPARSE_BLOBS = 0x0451;
 

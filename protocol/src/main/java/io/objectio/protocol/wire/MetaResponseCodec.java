@@ -110,7 +110,7 @@ final class MetaResponseCodec {
                 out.list(condemned, Fields::putDisk);
                 ClusterCodec.putPace(out, peers);
             }
-            case CondemnedAre(var shards) -> out.list(shards, FieldWriter::shard);
+            case CondemnedAre(var generation, var shards) -> out.u16(generation).list(shards, FieldWriter::shard);
             case MetaResponse.InventoryCompared(var missing, var next) ->
                 out.list(missing, FieldWriter::shard).optional(next, FieldWriter::shard);
             case MetaResponse.SparseBlobs(var blobs) -> out.list(blobs, MetaResponseCodec::putSparse);
@@ -175,7 +175,7 @@ final class MetaResponseCodec {
                 List<DiskId> condemned = in.list(Fields::getDisk);
                 yield Optional.of(new HeartbeatSeen(known, mapEpoch, condemned, ClusterCodec.getPace(in)));
             }
-            case MessageTypes.CONDEMNED_ARE -> Optional.of(new CondemnedAre(in.list(FieldReader::shard)));
+            case MessageTypes.CONDEMNED_ARE -> Optional.of(new CondemnedAre(in.u16(), in.list(FieldReader::shard)));
             case MessageTypes.INVENTORY_COMPARED -> {
                 List<ShardId> missing = in.list(FieldReader::shard);
                 yield Optional.of(new MetaResponse.InventoryCompared(missing, in.optional(FieldReader::shard)));

@@ -206,7 +206,7 @@ final class Samples {
                 new MetaResponse.UploadPage(List.of(UPLOAD), List.of("x/"), false),
                 new MetaResponse.MapIs(map()), new MetaResponse.MapUnchanged(), new MetaResponse.AccountsAre(4, List.of(ACCOUNT)),
                 new MetaResponse.HeartbeatSeen(true, Epoch.of(1, 5), List.of(DISK), new DiskPace(900, 4000)),
-                new MetaResponse.CondemnedAre(List.of(SHARD)),
+                new MetaResponse.CondemnedAre(2, List.of(SHARD)),
                 new MetaResponse.InventoryCompared(List.of(SHARD), Optional.of(SHARD)),
                 new MetaResponse.SparseBlobs(
                         List.of(new MetaResponse.SparseBlob(BLOB_ROW, List.of(new MetaResponse.OwnedExtent(INSTANCE, EXTENT))))));
