@@ -50,6 +50,11 @@ final class Gate {
             this.since = since;
         }
 
+        /** Bytes that were let through for the disk are for other calls: tries that fail at once must not use the limits up. */
+        void refund(DiskId disk, long bytes) {
+            Gate.this.refund(disk, bytes, endangered);
+        }
+
         /** The call has ended without a word of clients. No rest follows: it may have waited for its deadline. */
         void end() {
             ended(this, Duration.ZERO);
@@ -283,11 +288,10 @@ final class Gate {
         }
     }
 
-    /** Bytes that were let through for the disk are for other calls: tries that fail at once must not use the limits up. */
-    void refund(DiskId disk, long bytes) {
+    private void refund(DiskId disk, long bytes, boolean endangered) {
         lock.lock();
         try {
-            ofDisk(disk).refund(bytes);
+            ofDisk(disk).refund(endangered ? 0 : bytes);
             rate.refund(bytes);
             changed.signalAll();
         } finally {

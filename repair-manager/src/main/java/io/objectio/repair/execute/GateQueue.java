@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * In which order waiting calls pass the {@link Gate}. Rescues go first, or they would share a limit in equal parts with all the others. Then those that make the
@@ -58,9 +59,12 @@ final class GateQueue {
      * nobody, nor does an ordinary one hold up what is endangered.
      */
     boolean isNext(Ticket ticket, Predicate<Call> couldGo) {
-        return waiting.stream()
-                .noneMatch(other -> other.due - ticket.due < 0 && (couldGo.test(other.call) || keepsOut(other.call, ticket.call)));
+        return !isKeptOut(ticket) && before(ticket).noneMatch(other -> couldGo.test(other.call) && !isKeptOut(other));
     }
+
+    private Stream<Ticket> before(Ticket ticket) { return waiting.stream().filter(other -> other.due - ticket.due < 0); }
+
+    private boolean isKeptOut(Ticket ticket) { return before(ticket).anyMatch(other -> keepsOut(other.call, ticket.call)); }
 
     private static boolean keepsOut(Call earlier, Call later) {
         return (earlier.endangered() || !later.endangered()) && !Collections.disjoint(earlier.bytes().keySet(), later.bytes().keySet());

@@ -223,7 +223,7 @@ final class Rebuilding {
                 // Banned first, or the next call would take its place and wait as long.
                 refused(batch, String.valueOf(failure.getMessage()), made);
                 if (failure instanceof RpcException unsent && unsent.code() == RpcException.Code.UNREACHABLE) {
-                    batch.bytes().forEach(gate::refund);
+                    batch.bytes().forEach(pass::refund);
                 }
                 pass.end();
                 cutOff.addAll(batch.plans());
@@ -238,14 +238,14 @@ final class Rebuilding {
         if (answer instanceof OsdResponse.Rebuilt(var results, var foreground) && results.size() == batch.plans().size()) {
             pass.end(batch.maker().address(), foreground);
             for (int i = 0; i < results.size(); i++) {
-                taken(batch.plans().get(i), results.get(i), batch.maker(), scheme, made);
+                taken(batch.plans().get(i), results.get(i), batch.maker(), pass, scheme, made);
             }
             return;
         }
         answer.payload().release();
         pass.end();
         if (answer instanceof OsdResponse.Refused(var reason, var message)) {
-            batch.bytes().forEach(gate::refund);
+            batch.bytes().forEach(pass::refund);
             if (targetsFault(reason)) {
                 refused(batch, reason + ": " + message, made);
             } else {
@@ -267,7 +267,7 @@ final class Rebuilding {
                 plan -> plan.targets().forEach(target -> made.put(plan.shard(target.place().index()), new Made(outcome))));
     }
 
-    private void taken(BlobPlan plan, RebuildResult result, Place maker, CodingScheme scheme, Map<ShardId, Made> made) {
+    private void taken(BlobPlan plan, RebuildResult result, Place maker, Gate.Pass pass, CodingScheme scheme, Map<ShardId, Made> made) {
         figures.read(result.bytesRead());
         long length = shardLength(plan, scheme);
         for (BlobPlan.Target target : plan.targets()) {
@@ -287,7 +287,7 @@ final class Rebuilding {
                 }
                 case TargetResult.Failed failed -> {
                     // What was read in vain counts all the same.
-                    gate.refund(place.disk(), Math.max(0, length - result.bytesRead() / scheme.k()));
+                    pass.refund(place.disk(), Math.max(0, length - result.bytesRead() / scheme.k()));
                     yield new Made(outcome(plan, failed, result.faults()), List::of, damaged(result), silent(result.faults()));
                 }
             };

@@ -102,7 +102,7 @@ class GateTest {
     }
 
     @Test
-    @DisplayName("R22: a rescue that needs two busy disks is not passed on each in turn")
+    @DisplayName("R22: a rescue that needs two busy disks is not passed on each in turn, and holds up no other disk")
     void callToTwoDisksGetsItsTurn() throws Exception {
         Gate gate = gate(0, 0);
         for (int i = 0; i < 5; i++) {
@@ -114,8 +114,11 @@ class GateTest {
         }
         var rescue = waiting(gate, new GateQueue.Call(Map.of(disk(7), 1L, disk(8), 1L), 1, true, true, 0));
         running.getFirst().end();
+        now.incrementAndGet();
         var usual = waiting(gate, to(7, 1, false));
         assertThat(usual).isNotDone();
+        now.incrementAndGet();
+        gate.enter(disk(2), to(2, 1, false)).orElseThrow().end();
 
         running.getLast().end();
 
