@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -253,9 +255,13 @@ class WorkerTest {
                     return false;
                 };
             }
-            Worker worker = start(cluster);
-            dead.await();
-            worker.close();
+            // Until its last thread has ended: one that lingers would reach the cluster beside the next worker.
+            try (ExecutorService threads = Executors.newCachedThreadPool();
+                    Worker worker = new Worker(CONFIG, new NodeId("repair1"), RUNS.incrementAndGet(),
+                            new MetaDoor(cluster, List.of(FakeCluster.META), Ticker.system()), cluster, Ticker.system(), threads)) {
+                worker.start();
+                dead.await();
+            }
             cluster.forgetLeases();
         }
         synchronized (cluster) {
