@@ -301,6 +301,11 @@ class DiskAdministrationTest {
         assertThat(((DiskChangePlan) fixture.ask(meta, new AdminRequest.AddDisk(OSD, "/mnt/new", false))).refusal()).contains("given up");
         assertThat(init("/mnt/new", false, true).done()).isTrue();
         assertThat(orders).extracting(ControlDisk::disk).containsExactly(moved);
+
+        fail("disk1", false, false);
+        fail("disk2", false, true);
+        assertThat((DiskChangePlan) fixture.ask(meta, new AdminRequest.AddDisk(OSD, "/mnt/new", false))).as("a last source")
+                .matches(plan -> plan.done() && plan.steps().getLast().contains("stays FAILED"));
     }
 
     @Test

@@ -241,7 +241,7 @@ public final class FolderCopy {
 
     /** Puts a copy in the place of a member's folder that is gone or empty; the folder appears when it is whole. */
     public static void restore(Path copy, Path member) throws IOException, StartRefused {
-        if (!StableFiles.list(member).isEmpty()) {
+        if (!RaftMember.isEmpty(member)) {
             throw new StartRefused(ExitCode.REFUSED,
                     member + " is not empty: a copy of the metadata only takes the place of a folder that is gone");
         }
@@ -253,6 +253,9 @@ public final class FolderCopy {
             }
         }
         Checkpoints.syncTree(next);
+        for (Path left : StableFiles.list(member)) {
+            Files.move(left, next.resolve(left.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        }
         Files.deleteIfExists(member);
         Files.move(next, member, StandardCopyOption.ATOMIC_MOVE);
         StableFiles.syncNameOf(member);

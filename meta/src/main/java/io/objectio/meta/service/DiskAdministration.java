@@ -244,19 +244,25 @@ final class DiskAdministration {
         } else if (action == DiskAction.ADD && answer.done() && !awaitListed(answer.disk())) {
             steps.add("the metadata does not list it: if that stays so, it was removed from the cluster; see the OSD's log");
         }
+        if (action == DiskAction.ADD
+                && reads.view(reader -> cache.map(reader).disk(found).filter(reader::failedByOperator).isPresent()).join()) {
+            steps.add("it was given up, and stays FAILED: repair reads what it still gives");
+        }
         return new AdminResponse.DiskChangePlan(osd, place.path(), steps, answer.done() ? "" : answer.message(), answer.done() && !dryRun);
     }
 
     /** What speaks against doing that to the disk that lies at the path. Where it serves elsewhere, this is a copy. */
     private String obstacle(MetaReader reader, DiskId found, String path, DiskAction action) {
         ClusterMap map = cache.map(reader);
-        return map.disk(found).filter(_ -> !map.there(found))
-                .map(disk -> action == DiskAction.INIT
-                        ? obstacle(reader, map, disk, true)
-                        : reader.failedByOperator(disk)
-                                ? "it was given up, and adding does not undo that: wipe it with osd disk-init --force"
-                                : "")
-                .filter(why -> !why.isEmpty()).map(why -> path + " is disk " + found + ": " + why).orElse("");
+        Optional<DiskRow> disk = map.disk(found).filter(_ -> !map.there(found));
+        String againstWipe = disk.map(row -> obstacle(reader, map, row, true)).orElse("");
+        // A last source may be added: it stays FAILED, and repair reads it.
+        String why = action == DiskAction.INIT
+                ? againstWipe
+                : againstWipe.isEmpty() && disk.filter(reader::failedByOperator).isPresent()
+                        ? "it was given up, and adding does not undo that: wipe it with osd disk-init --force"
+                        : "";
+        return why.isEmpty() ? "" : path + " is disk " + found + ": " + why;
     }
 
     /** So that whoever looks next sees the disk that he was told of. False if it is not listed in time. */

@@ -28,13 +28,16 @@ final class OpenFindings {
     static final Duration REST = Duration.ofSeconds(30);
     /** After each rest: what fails for good must leave time for other repairs. Once half of them are settled, the next follow without a rest. */
     static final int MAX_WOKEN = 1_000;
+    /** An hour. */
+    private static final int RESTS_WITHOUT_DISK = 120;
 
     private final Map<ShardId, Finding> open = new LinkedHashMap<>();
     private final Set<ShardId> resting = new LinkedHashSet<>();
     /** Of the last waking, and not settled. */
     private final Set<ShardId> awake = new HashSet<>();
-    /** Once is enough: no slot names a stand-in either, and that may be waited for. */
+    /** Tried seldom: no slot names a stand-in either, and that may be waited for. */
     private final Set<ShardId> triedWithoutDisk = new HashSet<>();
+    private int wakings;
     private int settledAwake;
     private long restingSince;
     private String lastCause = "";
@@ -70,6 +73,9 @@ final class OpenFindings {
             return List.of();
         }
         restingSince = now;
+        if (++wakings % RESTS_WITHOUT_DISK == 0) {
+            triedWithoutDisk.clear();
+        }
         awake.clear();
         settledAwake = 0;
         List<ShardId> woken = new ArrayList<>();

@@ -37,6 +37,8 @@ class FolderCopyTest {
     /** Started from the copy, it must have all that was written up to then, and know that more may have been. */
     private void assertRestores(int count) throws Exception {
         Path restored = Files.createDirectory(directory.resolve("restored-" + count));
+        // What a start that was refused has left.
+        Files.createFile(Files.createDirectory(restored.resolve("meta1")).resolve("lock"));
         FolderCopy.restore(copy(), restored.resolve("meta1"));
         RaftMemberConfig.Peer self = Members.peer("meta1");
         assertThatThrownBy(() -> Members.start(Members.config(restored, self, new Begin.AsSurvivor(false), RaftTimeouts.DEFAULT)))
