@@ -68,9 +68,7 @@ final class LostMetadata {
         }
     }
 
-    private boolean isGone() throws IOException {
-        return !FileLookup.isDirectory(config.meta()) || RaftMember.isEmpty(config.meta());
-    }
+    private boolean isGone() throws IOException { return !FileLookup.isDirectory(config.meta()) || RaftMember.isEmpty(config.meta()); }
 
     private boolean accepted() { return config.survivor().filter(RaftMemberConfig.Begin.AsSurvivor::acceptLoss).isPresent(); }
 

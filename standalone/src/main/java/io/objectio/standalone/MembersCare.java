@@ -242,7 +242,9 @@ final class MembersCare implements AutoCloseable {
     /** Never where a disk that was mounted late has metadata of a later group or another cluster: that may be all there is of it. */
     private List<Path> free(List<Path> disks, Set<Path> taken) {
         return disks.stream().filter(MetadataDisks::isThere).map(MetadataCopies::folder).filter(folder -> !taken.contains(folder))
-                .filter(folder -> MetadataCopies.find(folder).filter(found -> found.generation() > generation || !found.cluster().equals(group.cluster())).isEmpty()).toList();
+                .filter(folder -> MetadataCopies.find(folder)
+                        .filter(found -> found.generation() > generation || !found.cluster().equals(group.cluster())).isEmpty())
+                .toList();
     }
 
     @Override

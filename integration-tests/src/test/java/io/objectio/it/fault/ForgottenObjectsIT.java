@@ -19,6 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -127,6 +129,45 @@ class ForgottenObjectsIT {
             assertThat(OperatorCli.run(store, "gc", "resume", "--yes").exitCode()).isZero();
             await().atMost(Duration.ofMinutes(2)).until(() -> OperatorCli.verifies(data));
             readsEverything(client);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("S76: a run with --uploads after one without: last parts that share a blob with what was taken in, and uploads over it")
+    void aSecondRunTakesInWholeUploads() throws Exception {
+        Path data = folder.resolve("data");
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
+            client.createBucket(request -> request.bucket(BUCKET));
+            assertThat(store.stop()).as(store.text()).isZero();
+        }
+        List<Path> old = keepCopies();
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
+            put(client, "upload0", 100, "before the upload");
+            AtomicBoolean uploading = new AtomicBoolean(true);
+            AtomicInteger small = new AtomicInteger();
+            try (ExecutorService writers = Executors.newFixedThreadPool(16)) {
+                IntStream.range(0, 16).forEach(_ -> writers.execute(() -> {
+                    while (uploading.get()) {
+                        put(client, "small" + small.incrementAndGet(), 1000, "small");
+                    }
+                }));
+                try {
+                    IntStream.range(0, 8).forEach(i -> upload(client, "upload" + i));
+                } finally {
+                    uploading.set(false);
+                }
+            }
+            store.kill();
+        }
+        loseAllBut(old);
+
+        try (StandaloneProcess store = StandaloneProcess.start(data, "--bootstrap-single", "--force");
+                S3Client client = Clients.aws(store)) {
+            assertThat(OperatorCli.run(store, "meta", "reconcile").out()).contains("--uploads takes such in");
+            assertThat(OperatorCli.run(store, "meta", "reconcile", "--uploads").out()).doesNotContain(BUCKET + "/");
+            readsEverything(client);
+            await().atMost(Duration.ofMinutes(1)).until(() -> OperatorCli.verifies(data));
         }
     }
 

@@ -8,6 +8,7 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.CodingScheme;
+import io.objectio.common.id.InstanceId;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.meta.Condition;
@@ -30,6 +31,7 @@ import java.io.ByteArrayOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -74,8 +76,9 @@ final class Adoption {
         this.rpc = rpc;
     }
 
-    /** What shares a blob, or one object that has its own. buckets: the names of all. */
-    Result take(ClusterMap map, Map<BucketId, String> buckets, List<ForgottenObjects.Item> together, boolean dryRun) {
+    /** What shares a blob, or one object that has its own. buckets: the names of all. begun: when a version that has a row was written, if the disks were asked. */
+    Result take(ClusterMap map, Map<BucketId, String> buckets, List<ForgottenObjects.Item> together,
+            Function<InstanceId, Optional<Instant>> begun, boolean dryRun) {
         Map<ForgottenObjects.Item, Function<Map<BlobId, Summed>, Mutation.OfBody>> wanted = new HashMap<>();
         List<String> left = new ArrayList<>();
         for (ForgottenObjects.Item item : together) {
@@ -83,7 +86,7 @@ final class Adoption {
                 case ForgottenObjects.Rewritten bytes -> wanted.put(bytes, blobs -> move(bytes, blobs));
                 case ForgottenObjects.Found found when !buckets.containsKey(found.bucket()) ->
                     left.add(name(buckets, found) + ": its bucket is not known any more, and so nor is its name");
-                case ForgottenObjects.Found found -> reads.view(reader -> condition(reader, found)).join()
+                case ForgottenObjects.Found found -> reads.view(reader -> condition(reader, found, begun)).join()
                         .ifPresent(condition -> wanted.put(found, blobs -> commit(found, blobs, condition)));
             }
         }
@@ -137,15 +140,18 @@ final class Adoption {
     }
 
     /** What has to hold so that nothing newer is replaced; empty if something newer is there, or the object itself. */
-    private static Optional<Condition> condition(MetaReader reader, ForgottenObjects.Found found) {
+    private static Optional<Condition> condition(MetaReader reader, ForgottenObjects.Found found,
+            Function<InstanceId, Optional<Instant>> begun) {
         if (!(reader
                 .answer(new MetaRequest.Lookup(found.bucket(), found.key(), Optional.empty())) instanceof MetaResponse.ObjectFound there)) {
             return Optional.of(new Condition(List.of(), List.of("*")));
         }
         VersionHead version = there.version();
-        return version.instance().equals(found.instance()) || version.modified().isAfter(found.written())
-                ? Optional.empty()
-                : Optional.of(new Condition(List.of(version.head().etag()), List.of()));
+        // The row of what an earlier run took in has the time of that run.
+        return version.instance().equals(found.instance())
+                || begun.apply(version.instance()).orElse(version.modified()).isAfter(found.written())
+                        ? Optional.empty()
+                        : Optional.of(new Condition(List.of(version.head().etag()), List.of()));
     }
 
     private Map<BlobId, Summed> sums(ClusterMap map, List<ForgottenObjects.Item> objects) throws NotReadable {
@@ -172,8 +178,9 @@ final class Adoption {
         if (places.isEmpty()) {
             throw new NotReadable("its disks are not known");
         }
-        // Zeros that fill the last cells count as bytes of the blob: where it ended is not known, and nobody reads them.
-        long length = scheme.k() * blob.copies().getFirst().length();
+        // Without a row, zeros that fill the last cells count as bytes of the blob: where it ended is not known, and nobody reads them.
+        long known = reads.view(reader -> reader.blobLength(blob.pg(), blob.blob())).join();
+        long length = known > 0 ? known : scheme.k() * blob.copies().getFirst().length();
         RebuildBlob.Place asked = places.values().iterator().next();
         Message answer = rpc.call(asked.address(), new OsdRequest.SumBlob(asked.disk(), blob.pg(), blob.blob(), scheme, length,
                 List.copyOf(places.values()),

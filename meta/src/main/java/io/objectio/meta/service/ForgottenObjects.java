@@ -6,6 +6,7 @@ import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.ObjectKey;
 import io.objectio.protocol.manifest.Manifest;
 import io.objectio.protocol.meta.Extent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,6 +33,8 @@ final class ForgottenObjects {
     /** Some bytes of an object, and where they are. */
     record Run(long offset, Inventories.Blob blob, long blobOffset, long length) {
         private Run shifted(long by) { return new Run(offset + by, blob, blobOffset, length); }
+
+        private long shards() { return blob.copies().stream().map(Inventories.Copy::index).distinct().count(); }
     }
 
     /** What can be taken in. */
@@ -56,9 +59,13 @@ final class ForgottenObjects {
     }
 
     /** Of the same bytes in two blobs: one may have been half written or half deleted. */
-    private static final Comparator<Run> BETTER = Comparator
-            .<Run>comparingLong(run -> run.blob().copies().stream().map(Inventories.Copy::index).distinct().count())
-            .thenComparing(run -> run.blob().blob());
+    private static final Comparator<Run> BETTER = Comparator.comparingLong(Run::shards).thenComparing(run -> run.blob().blob());
+    /** A write that the loss has cut off must not hide the one before it, which was acknowledged. */
+    private static final Comparator<Found> NEWER = Comparator
+            .<Found, Boolean>comparing(found -> found.runs().stream().allMatch(run -> run.shards() >= TopologyAdmin.SCHEME.k()))
+            .thenComparing(Found::written);
+    /** Clients begin several parts at once, in any order. */
+    private static final Duration AT_ONCE = Duration.ofSeconds(1);
 
     record Name(BucketId bucket, ObjectKey key) {}
 
@@ -66,6 +73,8 @@ final class ForgottenObjects {
     private record Written(Manifest.Owner first, List<Run> runs, List<Long> sizes) {}
 
     private final Map<InstanceId, Written> written = new LinkedHashMap<>();
+    private final Map<InstanceId, Written> knownParts = new HashMap<>();
+    private final Map<InstanceId, Instant> begun = new HashMap<>();
     private final Map<Map.Entry<InstanceId, Extent>, Rewritten> rewritten = new LinkedHashMap<>();
 
     /** extent: where the rows have just these bytes of the owner, if they know them. */
@@ -76,9 +85,23 @@ final class ForgottenObjects {
                     BinaryOperator.maxBy(Comparator.comparing(Rewritten::run, BETTER)));
             return;
         }
-        Written known = written.computeIfAbsent(owner.instance(), _ -> new Written(owner, new ArrayList<>(), new ArrayList<>()));
-        known.runs().add(run);
-        owner.size().ifPresent(known.sizes()::add);
+        add(written, owner, run);
+    }
+
+    /** Of a blob that has a row: no object is made of such alone. */
+    void addKnown(Inventories.Blob blob, Manifest.Owner owner) {
+        begun.put(owner.instance(), Instant.ofEpochMilli(owner.timeMillis()));
+        if (owner.part() > 0) {
+            add(knownParts, owner, new Run(owner.partOffset(), blob, owner.blobOffset(), owner.length()));
+        }
+    }
+
+    Optional<Instant> begun(InstanceId known) { return Optional.ofNullable(begun.get(known)); }
+
+    private static void add(Map<InstanceId, Written> to, Manifest.Owner owner, Run run) {
+        Written one = to.computeIfAbsent(owner.instance(), _ -> new Written(owner, new ArrayList<>(), new ArrayList<>()));
+        one.runs().add(run);
+        owner.size().ifPresent(one.sizes()::add);
     }
 
     /** Whole objects and rewritten bytes; those that share a blob together. withUploads: the parts of an upload are an object, too. */
@@ -103,7 +126,7 @@ final class ForgottenObjects {
 
     private static Name name(Found found) { return new Name(found.bucket(), found.key()); }
 
-    private static Found newer(Found one, Found other) { return one.written().compareTo(other.written()) > 0 ? one : other; }
+    private static Found newer(Found one, Found other) { return NEWER.compare(one, other) > 0 ? one : other; }
 
     /** What an instance has, if that is all of it. */
     private static Optional<Found> whole(Written one) {
@@ -123,17 +146,31 @@ final class ForgottenObjects {
 
     /** By their keys: the newest of each part behind one another, if none is missing from the first to the last. */
     Map<Name, Found> uploads() {
-        Map<Name, TreeMap<Integer, Found>> parts = new LinkedHashMap<>();
-        written.values().stream().flatMap(one -> whole(one).stream()).filter(found -> found.parts() > 0)
-                .forEach(found -> parts.computeIfAbsent(name(found), _ -> new TreeMap<>()).merge(found.parts(), found,
-                        ForgottenObjects::newer));
+        Map<Name, TreeMap<Integer, Found>> known = parts(knownParts);
         Map<Name, Found> uploads = new LinkedHashMap<>();
-        parts.forEach((name, all) -> {
+        parts(written).forEach((name, all) -> {
             if (all.lastKey() == all.size()) {
+                addLastParts(all, known.getOrDefault(name, new TreeMap<>()));
                 uploads.put(name, joined(all.values()));
             }
         });
         return uploads;
+    }
+
+    private static Map<Name, TreeMap<Integer, Found>> parts(Map<InstanceId, Written> of) {
+        Map<Name, TreeMap<Integer, Found>> parts = new LinkedHashMap<>();
+        of.values().stream().flatMap(one -> whole(one).stream()).filter(found -> found.parts() > 0)
+                .forEach(found -> parts.computeIfAbsent(name(found), _ -> new TreeMap<>()).merge(found.parts(), found,
+                        ForgottenObjects::newer));
+        return parts;
+    }
+
+    /** A short last part is often the first to be done. Those that were begun before are of an earlier upload to the key. */
+    private static void addLastParts(TreeMap<Integer, Found> parts, Map<Integer, Found> known) {
+        Instant from = parts.values().stream().map(Found::written).min(Comparator.naturalOrder()).orElseThrow().minus(AT_ONCE);
+        for (Found next = known.get(parts.size() + 1); next != null && !next.written().isBefore(from); next = known.get(parts.size() + 1)) {
+            parts.put(next.parts(), next);
+        }
     }
 
     private static Found joined(Collection<Found> parts) {

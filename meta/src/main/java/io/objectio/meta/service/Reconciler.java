@@ -105,6 +105,9 @@ final class Reconciler {
                 run.found.add(blob, owners.get(owner), extents.get(owner));
             }
         }
+        if (request.uploads()) {
+            lookAtKnown(map, page);
+        }
         List<String> left = new ArrayList<>(
                 page.silent().stream().filter(run.silent::add).map(disk -> disk + ": what only it has is not seen").toList());
         run.after = page.next();
@@ -113,6 +116,17 @@ final class Reconciler {
             left.addAll(notTaken(request.uploads()));
         }
         return new AdminResponse.Reconciled(run.name, page.blobs().size(), total(), placed, 0, 0, left);
+    }
+
+    /** What was committed just before the loss, or taken in by an earlier run, may have the last part of an upload, or the version before it. */
+    private void lookAtKnown(ClusterMap map, Inventories.Page page) {
+        List<Inventories.Blob> known = reads
+                .view(reader -> page.blobs().stream().filter(blob -> reader.isOfTheLostTime(blob.pg(), blob.blob())).toList()).join();
+        List<CompletableFuture<Optional<Manifest>>> manifests = known.stream().map(blob -> manifest(map, blob, 0)).toList();
+        for (int i = 0; i < known.size(); i++) {
+            Inventories.Blob blob = known.get(i);
+            manifests.get(i).join().map(Manifest::owners).orElse(List.of()).forEach(owner -> run.found.addKnown(blob, owner));
+        }
     }
 
     /** By its instance: the name in a manifest is the one that it had when it was written. */
@@ -161,7 +175,7 @@ final class Reconciler {
         Map<BucketId, String> buckets = reads.view(ObjectNames::buckets).join();
         Adoption.Result sum = new Adoption.Result(0, 0, List.of());
         while (run.taken < all.size() && sum.objects() + sum.left().size() < OBJECTS_AT_ONCE && sum.bytes() < BYTES_AT_ONCE) {
-            sum = sum.plus(adoption.take(map, buckets, all.get(run.taken), dryRun));
+            sum = sum.plus(adoption.take(map, buckets, all.get(run.taken), run.found::begun, dryRun));
             run.taken++;
         }
         if (run.taken == all.size()) {

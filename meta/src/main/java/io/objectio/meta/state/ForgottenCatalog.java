@@ -1,6 +1,7 @@
 package io.objectio.meta.state;
 
 import io.objectio.common.id.BlobId;
+import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.meta.command.Command.AdoptObjects;
@@ -62,7 +63,8 @@ final class ForgottenCatalog {
         PlacementCatalog.adoptPgs(step, command.groups());
         return SharedCommits.each(step, command.objects(), (own, mutation) -> {
             WrittenBody body = mutation instanceof Mutation.MoveExtent move ? move.to() : ((Mutation.CommitObject) mutation).body();
-            BlobCatalog.createJudged(own, ShardJudge.judge(own.rows(), body.blobs(), ForgottenCatalog::admit));
+            // What can be read is enough: disks may have been lost with the log, and repair knows only blobs that have a row.
+            BlobCatalog.createJudged(own, ShardJudge.judge(own.rows(), body.blobs(), ForgottenCatalog::admit, CodingScheme::k));
             return single.carryOut(own, mutation);
         });
     }

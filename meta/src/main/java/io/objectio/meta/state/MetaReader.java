@@ -135,6 +135,11 @@ public final class MetaReader implements AutoCloseable {
         return !blobKnown(pg, blob) && ForgottenCatalog.may(view, pg, blob);
     }
 
+    /** Has the blob a row, though it was written about when the end of the log was lost? */
+    public boolean isOfTheLostTime(PgId pg, BlobId blob) {
+        return blobKnown(pg, blob) && ForgottenCatalog.may(view, pg, blob);
+    }
+
     /** Losses that this view has seen, for ShardPlaced and SlotAdvanced. */
     public long lossesSeen() { return LostCatalog.last(view); }
 

@@ -3,6 +3,7 @@ package io.objectio.meta.state;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.PgRow;
+import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.store.Family;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /**
  * Compares the shards that a commit names with the disks and groups as they are at the commit's own index. The commit is the fence.
@@ -47,7 +49,7 @@ final class ShardJudge {
      * @throws Refusal with ShardsMissing, BLOB_CONDEMNED, SESSION_ENDED or BAD_REQUEST
      */
     static List<Verdict> judge(Rows rows, List<WrittenBlob> blobs) throws Refusal {
-        return judge(rows, blobs, ShardJudge::checkNotGivenUp);
+        return judge(rows, blobs, ShardJudge::checkNotGivenUp, CodingScheme::ackShards);
     }
 
     /** Says whether a blob without a row may get one. */
@@ -55,7 +57,8 @@ final class ShardJudge {
         void check(Rows rows, WrittenBlob blob) throws Refusal;
     }
 
-    static List<Verdict> judge(Rows rows, List<WrittenBlob> blobs, Admission admission) throws Refusal {
+    /** least: good shards that a blob must have. */
+    static List<Verdict> judge(Rows rows, List<WrittenBlob> blobs, Admission admission, ToIntFunction<CodingScheme> least) throws Refusal {
         List<Verdict> verdicts = new ArrayList<>();
         List<ShardId> missing = new ArrayList<>();
         for (WrittenBlob blob : blobs) {
@@ -70,7 +73,7 @@ final class ShardJudge {
             Verdict verdict = verdict(rows, blob, pg);
             List<ShardId> gone = verdict.exceptions().stream().filter(exception -> exception.elsewhere().isEmpty())
                     .map(exception -> new ShardId(blob.pg(), blob.blob(), exception.index())).toList();
-            if (pg.scheme().shardCount() - gone.size() < pg.scheme().ackShards()) {
+            if (pg.scheme().shardCount() - gone.size() < least.applyAsInt(pg.scheme())) {
                 missing.addAll(gone);
             }
             verdicts.add(verdict);

@@ -96,4 +96,21 @@ class ForgottenObjectsTest {
         assertThat(objects.whole(true).stream().flatMap(List::stream).filter(found -> found.size() == 32).toList()).singleElement()
                 .satisfies(found -> assertThat(found.runs()).extracting(ForgottenObjects.Run::offset).containsExactly(0L, 12L));
     }
+
+    @Test
+    void aWriteThatWasCutOffHidesNoOlderOne() {
+        blob(1, owner("a", 1, 0, 0, 0, 10, 1, 10));
+        objects.add(onDisks(2, 3), owner("a", 2, 0, 0, 0, 11, 2, 11), Optional.empty());
+        assertThat(whole(false)).containsExactly(List.of("a 10"));
+    }
+
+    @Test
+    void anUploadIsNotCutShortWhereItsLastPartHasARow() {
+        blob(1, owner("up", 1, 1, 0, 0, 100, 60_000, 100));
+        objects.addKnown(onDisks(2, 6), owner("up", 2, 2, 0, 0, 10, 59_990, 10));
+        objects.addKnown(onDisks(3, 6), owner("up", 3, 3, 0, 0, 1, 1_000, 1));
+        objects.addKnown(onDisks(4, 6), owner("aborted", 4, 1, 0, 0, 5, 60_000, 5));
+        assertThat(whole(true)).containsExactly(List.of("up 110"));
+        assertThat(incomplete()).isEmpty();
+    }
 }

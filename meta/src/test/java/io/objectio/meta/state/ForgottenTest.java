@@ -15,6 +15,7 @@ import io.objectio.protocol.meta.Condition;
 import io.objectio.protocol.meta.Extent;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.Mutation.CommitObject;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.WrittenBlob;
@@ -72,6 +73,18 @@ class ForgottenTest {
         });
         assertThat(driver.lookup(bucket, "c")).isInstanceOf(MetaResponse.ObjectFound.class);
         assertThat(mayBeForgotten(shared.blob())).isFalse();
+    }
+
+    @Test
+    void whatCanBeReadIsTakenInAndLeftToRepair() {
+        List<Mutation.OfBody> objects = List.of(object("four", blob(driver.nextBlob(), 10, 0, 1, 2, 3), 0, 10, Condition.NONE),
+                object("three", blob(driver.nextBlob(), 10, 0, 1, 2), 0, 10, Condition.NONE));
+        loseTheEndOfTheLog();
+
+        driver.lead(new Command.AdoptObjects(List.of(), objects));
+
+        assertThat(driver.lookup(bucket, "four")).isInstanceOf(MetaResponse.ObjectFound.class);
+        assertThat(driver.reading(MetaReader::counts).missing()).containsExactly(0L, 0L, 1L);
     }
 
     @Test
