@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.common.time.SystemScheduler;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -61,6 +63,8 @@ final class MetadataCopies implements AutoCloseable {
     private List<Path> staying = List.of();
     /** The same disks, as they are chosen. */
     private List<Path> order = List.of();
+    /** They get no first copy: what is mounted there may be the disk of another store. */
+    private Set<Path> away = Set.of();
     private volatile int kept;
 
     MetadataCopies(Supplier<MetaNode> node, DataDirectory directory, Path metadata, MetadataDisks disks) {
@@ -83,6 +87,7 @@ final class MetadataCopies implements AutoCloseable {
     }
 
     private void followDisks() {
+        away = MetadataDisks.inState(node.get(), DiskState.AWAY);
         List<Path> now = disks.staying(node.get());
         if (!now.equals(staying)) {
             staying = now;
@@ -151,7 +156,7 @@ final class MetadataCopies implements AutoCloseable {
     private boolean bringUpToDate(Path disk, Optional<LogPosition> last) throws InterruptedException {
         Copy copy = Objects.requireNonNull(copies.get(disk));
         Path folder = folder(disk);
-        if (!copy.making().isDone()) {
+        if (!copy.making().isDone() || (away.contains(disk) && !Files.isDirectory(folder))) {
             return false;
         }
         if (last.isPresent() && copy.has(last.get()) && copy.maker().isScrubbed() && Files.isDirectory(folder)) {

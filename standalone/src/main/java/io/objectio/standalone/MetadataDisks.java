@@ -47,9 +47,14 @@ final class MetadataDisks implements OsdNode.PathKeeper {
 
     /** Without those that this node knows as FAILED or DRAINING: somebody is going to pull them. */
     List<Path> staying(MetaNode node) {
-        Set<Path> leaving = node.disks().stream().filter(disk -> disk.state() == DiskState.FAILED || disk.state() == DiskState.DRAINING)
-                .map(disk -> Path.of(disk.path())).collect(Collectors.toSet());
+        Set<Path> leaving = inState(node, DiskState.FAILED, DiskState.DRAINING);
         return disks.stream().filter(disk -> !leaving.contains(disk)).toList();
+    }
+
+    /** Where the map has a disk in one of these states. */
+    static Set<Path> inState(MetaNode node, DiskState... states) {
+        return node.disks().stream().filter(disk -> List.of(states).contains(disk.state())).map(disk -> Path.of(disk.path()))
+                .collect(Collectors.toSet());
     }
 
     /** A directory whose disk is not mounted exists, too, and must not get metadata. May hang with the disk. */
