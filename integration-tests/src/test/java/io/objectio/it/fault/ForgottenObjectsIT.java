@@ -167,6 +167,7 @@ class ForgottenObjectsIT {
             assertThat(OperatorCli.run(store, "meta", "reconcile").out()).contains("--uploads takes such in");
             assertThat(OperatorCli.run(store, "meta", "reconcile", "--uploads").out()).doesNotContain(BUCKET + "/");
             readsEverything(client);
+            assertThat(OperatorCli.run(store, "meta", "reconcile", "--uploads").out()).as("once more").containsPattern("Taken in: +0 ");
             await().atMost(Duration.ofMinutes(1)).until(() -> OperatorCli.verifies(data));
         }
     }

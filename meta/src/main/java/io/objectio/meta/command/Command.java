@@ -151,11 +151,21 @@ public sealed interface Command {
      *
      * @param groups  of their blobs, that were lost too
      * @param objects CommitObject, or MoveExtent for one whose bytes were only written anew
+     * @param written of each of them, or of none: the time that its version gets, so that a later run can tell which of two is newer
      */
-    record AdoptObjects(List<PgRow> groups, List<Mutation.OfBody> objects) implements LeaderCommand {
+    record AdoptObjects(List<PgRow> groups, List<Mutation.OfBody> objects, List<Instant> written) implements LeaderCommand {
+        /** With the time of the command. */
+        public AdoptObjects(List<PgRow> groups, List<Mutation.OfBody> objects) {
+            this(groups, objects, List.of());
+        }
+
         public AdoptObjects {
             groups = List.copyOf(groups);
             objects = List.copyOf(objects);
+            written = List.copyOf(written);
+            if (!written.isEmpty() && written.size() != objects.size()) {
+                throw new IllegalArgumentException(written.size() + " times for " + objects.size() + " objects");
+            }
             if (!objects.stream().allMatch(one -> one instanceof Mutation.CommitObject || one instanceof Mutation.MoveExtent)) {
                 throw new IllegalArgumentException("only objects and their extents are taken in");
             }

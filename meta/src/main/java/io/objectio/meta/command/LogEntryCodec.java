@@ -72,7 +72,8 @@ import java.util.List;
  * 1009 BeginGeneration: generation before 2
  * 100a AdoptObjects : list of what CommitObject has (only read)
  * 100b MarkFull     : full 1 | list of PG 8
- * 100c AdoptObjects : pg rows | list of mutations
+ * 100c AdoptObjects : pg rows | list of mutations (only read)
+ * 100d AdoptObjects : the same | list of (seconds 8 | nanoseconds 4)
  * 1015 SetRepair    : as {@link RepairSettingsCodec} draws it
  * 1016 KeepDamaged  : list of (PG 8, blob 16, slot 1 | disk known 1, disk 16 | problem text) | list of (PG 8, blob 16, slot 1)
  * 1020 CondemnBlobs : window, ms 8 | list of (PG 8 | blob 16 | since, ms 8)
@@ -102,7 +103,8 @@ public final class LogEntryCodec {
     static final int BEGIN_GENERATION = MutationCodec.FIRST_FREE_TYPE + 9;
     static final int ADOPT_COMMITS = MutationCodec.FIRST_FREE_TYPE + 0xa;
     static final int MARK_FULL = MutationCodec.FIRST_FREE_TYPE + 0xb;
-    static final int ADOPT_OBJECTS = MutationCodec.FIRST_FREE_TYPE + 0xc;
+    static final int ADOPT_UNDATED = MutationCodec.FIRST_FREE_TYPE + 0xc;
+    static final int ADOPT_OBJECTS = MutationCodec.FIRST_FREE_TYPE + 0xd;
     /** Before it a slot had no cursor. */
     private static final int OLDEST_LEVEL = 2;
     static final int CONDEMN_BLOBS = MutationCodec.FIRST_FREE_TYPE + 0x20;
@@ -265,8 +267,8 @@ public final class LogEntryCodec {
                 out.u16(before);
                 yield BEGIN_GENERATION;
             }
-            case AdoptObjects(var groups, var objects) -> {
-                out.list(groups, ClusterCodec::putPg).list(objects, MutationCodec::write);
+            case AdoptObjects(var groups, var objects, var written) -> {
+                out.list(groups, ClusterCodec::putPg).list(objects, MutationCodec::write).list(written, Fields::putInstant);
                 yield ADOPT_OBJECTS;
             }
             case MarkFull(var full, var pgs) -> {
@@ -340,7 +342,9 @@ public final class LogEntryCodec {
             }
             case BEGIN_GENERATION -> new BeginGeneration(in.u16());
             case ADOPT_COMMITS -> new AdoptObjects(List.of(), in.list(MutationCodec::readCommit));
-            case ADOPT_OBJECTS -> new AdoptObjects(in.list(ClusterCodec::getPg), in.list(MutationCodec::readOwner));
+            case ADOPT_UNDATED -> new AdoptObjects(in.list(ClusterCodec::getPg), in.list(MutationCodec::readOwner));
+            case ADOPT_OBJECTS ->
+                new AdoptObjects(in.list(ClusterCodec::getPg), in.list(MutationCodec::readOwner), in.list(Fields::getInstant));
             case MARK_FULL -> new MarkFull(in.bool(), in.list(FieldReader::pg));
             case STOP_REMOVAL -> new StopRemoval(in.text());
             case RESUME_REMOVAL -> new ResumeRemoval(in.u16());

@@ -8,7 +8,6 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.CodingScheme;
-import io.objectio.common.id.InstanceId;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.meta.Condition;
@@ -76,9 +75,8 @@ final class Adoption {
         this.rpc = rpc;
     }
 
-    /** What shares a blob, or one object that has its own. buckets: the names of all. begun: when a version that has a row was written, if the disks were asked. */
-    Result take(ClusterMap map, Map<BucketId, String> buckets, List<ForgottenObjects.Item> together,
-            Function<InstanceId, Optional<Instant>> begun, boolean dryRun) {
+    /** What shares a blob, or one object that has its own. buckets: the names of all. */
+    Result take(ClusterMap map, Map<BucketId, String> buckets, List<ForgottenObjects.Item> together, boolean dryRun) {
         Map<ForgottenObjects.Item, Function<Map<BlobId, Summed>, Mutation.OfBody>> wanted = new HashMap<>();
         List<String> left = new ArrayList<>();
         for (ForgottenObjects.Item item : together) {
@@ -86,7 +84,7 @@ final class Adoption {
                 case ForgottenObjects.Rewritten bytes -> wanted.put(bytes, blobs -> move(bytes, blobs));
                 case ForgottenObjects.Found found when !buckets.containsKey(found.bucket()) ->
                     left.add(name(buckets, found) + ": its bucket is not known any more, and so nor is its name");
-                case ForgottenObjects.Found found -> reads.view(reader -> condition(reader, found, begun)).join()
+                case ForgottenObjects.Found found -> reads.view(reader -> condition(reader, found)).join()
                         .ifPresent(condition -> wanted.put(found, blobs -> commit(found, blobs, condition)));
             }
         }
@@ -98,7 +96,9 @@ final class Adoption {
             Map<BlobId, Summed> blobs = sums(map, objects);
             MutationAnswer answer = metaLog
                     .submit(new Command.AdoptObjects(ForgottenGroups.of(map, blobs.values().stream().map(Summed::blob).toList()),
-                            objects.stream().map(item -> Objects.requireNonNull(wanted.get(item)).apply(blobs)).toList()))
+                            objects.stream().map(item -> Objects.requireNonNull(wanted.get(item)).apply(blobs)).toList(),
+                            objects.stream().map(item -> item instanceof ForgottenObjects.Found found ? found.written() : Instant.EPOCH)
+                                    .toList()))
                     .join();
             long taken = 0;
             long bytes = 0;
@@ -140,16 +140,14 @@ final class Adoption {
     }
 
     /** What has to hold so that nothing newer is replaced; empty if something newer is there, or the object itself. */
-    private static Optional<Condition> condition(MetaReader reader, ForgottenObjects.Found found,
-            Function<InstanceId, Optional<Instant>> begun) {
+    private static Optional<Condition> condition(MetaReader reader, ForgottenObjects.Found found) {
         if (!(reader
                 .answer(new MetaRequest.Lookup(found.bucket(), found.key(), Optional.empty())) instanceof MetaResponse.ObjectFound there)) {
             return Optional.of(new Condition(List.of(), List.of("*")));
         }
         VersionHead version = there.version();
-        // The row of what an earlier run took in has the time of that run.
         return version.instance().equals(found.instance())
-                || begun.apply(version.instance()).orElse(version.modified()).isAfter(found.written())
+                || !version.modified().isBefore(found.written())
                         ? Optional.empty()
                         : Optional.of(new Condition(List.of(version.head().etag()), List.of()));
     }

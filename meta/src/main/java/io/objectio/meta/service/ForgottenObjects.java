@@ -74,7 +74,6 @@ final class ForgottenObjects {
 
     private final Map<InstanceId, Written> written = new LinkedHashMap<>();
     private final Map<InstanceId, Written> knownParts = new HashMap<>();
-    private final Map<InstanceId, Instant> begun = new HashMap<>();
     private final Map<Map.Entry<InstanceId, Extent>, Rewritten> rewritten = new LinkedHashMap<>();
 
     /** extent: where the rows have just these bytes of the owner, if they know them. */
@@ -90,13 +89,10 @@ final class ForgottenObjects {
 
     /** Of a blob that has a row: no object is made of such alone. */
     void addKnown(Inventories.Blob blob, Manifest.Owner owner) {
-        begun.put(owner.instance(), Instant.ofEpochMilli(owner.timeMillis()));
         if (owner.part() > 0) {
             add(knownParts, owner, new Run(owner.partOffset(), blob, owner.blobOffset(), owner.length()));
         }
     }
-
-    Optional<Instant> begun(InstanceId known) { return Optional.ofNullable(begun.get(known)); }
 
     private static void add(Map<InstanceId, Written> to, Manifest.Owner owner, Run run) {
         Written one = to.computeIfAbsent(owner.instance(), _ -> new Written(owner, new ArrayList<>(), new ArrayList<>()));
@@ -149,8 +145,7 @@ final class ForgottenObjects {
         Map<Name, TreeMap<Integer, Found>> known = parts(knownParts);
         Map<Name, Found> uploads = new LinkedHashMap<>();
         parts(written).forEach((name, all) -> {
-            if (all.lastKey() == all.size()) {
-                addLastParts(all, known.getOrDefault(name, new TreeMap<>()));
+            if (all.lastKey() == all.size() && addLastParts(all, known.getOrDefault(name, new TreeMap<>()))) {
                 uploads.put(name, joined(all.values()));
             }
         });
@@ -161,16 +156,21 @@ final class ForgottenObjects {
         Map<Name, TreeMap<Integer, Found>> parts = new LinkedHashMap<>();
         of.values().stream().flatMap(one -> whole(one).stream()).filter(found -> found.parts() > 0)
                 .forEach(found -> parts.computeIfAbsent(name(found), _ -> new TreeMap<>()).merge(found.parts(), found,
-                        ForgottenObjects::newer));
+                        BinaryOperator.maxBy(Comparator.comparing(Found::written))));
         return parts;
     }
 
-    /** A short last part is often the first to be done. Those that were begun before are of an earlier upload to the key. */
-    private static void addLastParts(TreeMap<Integer, Found> parts, Map<Integer, Found> known) {
+    /**
+     * A short last part is often the first to be done; those that were begun before the others are of an earlier upload to the key. False where they may be of
+     * another one, as first parts are known too: such an upload is not guessed at.
+     */
+    private static boolean addLastParts(TreeMap<Integer, Found> parts, TreeMap<Integer, Found> known) {
+        int forgotten = parts.size();
         Instant from = parts.values().stream().map(Found::written).min(Comparator.naturalOrder()).orElseThrow().minus(AT_ONCE);
         for (Found next = known.get(parts.size() + 1); next != null && !next.written().isBefore(from); next = known.get(parts.size() + 1)) {
             parts.put(next.parts(), next);
         }
+        return parts.size() == forgotten || known.firstKey() > forgotten;
     }
 
     private static Found joined(Collection<Found> parts) {

@@ -118,7 +118,7 @@ final class Reconciler {
         return new AdminResponse.Reconciled(run.name, page.blobs().size(), total(), placed, 0, 0, left);
     }
 
-    /** What was committed just before the loss, or taken in by an earlier run, may have the last part of an upload, or the version before it. */
+    /** What was committed just before the loss, or taken in by an earlier run, may have the last part of an upload. */
     private void lookAtKnown(ClusterMap map, Inventories.Page page) {
         List<Inventories.Blob> known = reads
                 .view(reader -> page.blobs().stream().filter(blob -> reader.isOfTheLostTime(blob.pg(), blob.blob())).toList()).join();
@@ -175,7 +175,7 @@ final class Reconciler {
         Map<BucketId, String> buckets = reads.view(ObjectNames::buckets).join();
         Adoption.Result sum = new Adoption.Result(0, 0, List.of());
         while (run.taken < all.size() && sum.objects() + sum.left().size() < OBJECTS_AT_ONCE && sum.bytes() < BYTES_AT_ONCE) {
-            sum = sum.plus(adoption.take(map, buckets, all.get(run.taken), run.found::begun, dryRun));
+            sum = sum.plus(adoption.take(map, buckets, all.get(run.taken), dryRun));
             run.taken++;
         }
         if (run.taken == all.size()) {

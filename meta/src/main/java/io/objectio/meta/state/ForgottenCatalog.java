@@ -14,6 +14,9 @@ import io.objectio.protocol.meta.WrittenBlob;
 import io.objectio.protocol.meta.WrittenBody;
 import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.Fields;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -61,11 +64,15 @@ final class ForgottenCatalog {
         Refusal.badUnless(RemovalSwitch.stopped(step.rows(), step.generation()).isPresent(),
                 () -> "removal goes on: what only the disks know may be half erased");
         PlacementCatalog.adoptPgs(step, command.groups());
+        Iterator<Instant> times = command.written().iterator();
         return SharedCommits.each(step, command.objects(), (own, mutation) -> {
+            Instant written = times.hasNext() ? Collections.min(List.of(times.next(), step.time())) : step.time();
             WrittenBody body = mutation instanceof Mutation.MoveExtent move ? move.to() : ((Mutation.CommitObject) mutation).body();
             // What can be read is enough: disks may have been lost with the log, and repair knows only blobs that have a row.
             BlobCatalog.createJudged(own, ShardJudge.judge(own.rows(), body.blobs(), ForgottenCatalog::admit, CodingScheme::k));
-            return single.carryOut(own, mutation);
+            return mutation instanceof Mutation.CommitObject object
+                    ? ObjectCatalog.commit(own, object, written)
+                    : single.carryOut(own, mutation);
         });
     }
 

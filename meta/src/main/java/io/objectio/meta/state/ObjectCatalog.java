@@ -18,6 +18,7 @@ import io.objectio.protocol.meta.VersionHead;
 import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.FieldWriter;
 import io.objectio.protocol.wire.HeadCodec;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -33,7 +34,9 @@ final class ObjectCatalog {
 
     private ObjectCatalog() {}
 
-    static MutationAnswer commit(Step step, CommitObject command) throws Refusal {
+    static MutationAnswer commit(Step step, CommitObject command) throws Refusal { return commit(step, command, step.time()); }
+
+    static MutationAnswer commit(Step step, CommitObject command, Instant modified) throws Refusal {
         BucketCatalog.require(step.rows(), command.bucket());
         Optional<CurrentRow> current = current(step.rows(), command.bucket(), command.key());
         InstanceId instance = command.body().instance();
@@ -43,7 +46,7 @@ final class ObjectCatalog {
         }
         judge(command.condition(), current, command.key());
         BlobCatalog.add(step, command.body(), command.head().size());
-        return publish(step, command.bucket(), command.key(), current, command.head(), instance);
+        return publish(step, command.bucket(), command.key(), current, command.head(), instance, modified);
     }
 
     static MutationAnswer delete(Step step, DeleteObjects command) throws Refusal {
@@ -72,9 +75,15 @@ final class ObjectCatalog {
     /** The instance becomes the newest version of the key; what it replaces, the current one, loses its reference. */
     static Committed publish(Step step, BucketId bucket, ObjectKey key, Optional<CurrentRow> current, ObjectHead head, InstanceId instance)
             throws Refusal {
+        return publish(step, bucket, key, current, head, instance, step.time());
+    }
+
+    private static Committed publish(Step step, BucketId bucket, ObjectKey key, Optional<CurrentRow> current, ObjectHead head,
+            InstanceId instance,
+            Instant modified) throws Refusal {
         CommitSequence sequence = CommitSequence.of(step.generation(), ClusterCatalog.next(step.rows(), Counter.COMMIT));
         Optional<Long> replaced = current.isPresent() ? retireNull(step, bucket, key) : Optional.empty();
-        VersionHead version = new VersionHead(head, step.time(), NULL_VERSION, instance);
+        VersionHead version = new VersionHead(head, modified, NULL_VERSION, instance);
         FieldWriter out = RowFields.writer();
         HeadCodec.putVersion(out, version);
         step.rows().put(Family.VERSIONS, Keys.version(bucket, key, sequence), out.toArray());

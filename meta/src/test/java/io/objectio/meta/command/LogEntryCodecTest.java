@@ -115,7 +115,8 @@ class LogEntryCodecTest {
                         List.of(new Mutation.CommitObject(
                                 BucketId.of(1, 3), new ObjectKey("k"),
                                 new ObjectHead(0, "e", Map.of(), Map.of(), Optional.empty(), "STANDARD", 0),
-                                new WrittenBody(new InstanceId(1, 2), List.of(), List.of()), Condition.NONE)))));
+                                new WrittenBody(new InstanceId(1, 2), List.of(), List.of()), Condition.NONE)),
+                        List.of(Instant.ofEpochMilli(8)))));
         for (LogEntry entry : List.of(ENTRY, groups, adopted, LogEntry.of(List.of()))) {
             assertThat(LogEntryCodec.decode(LogEntryCodec.encode(entry))).isEqualTo(entry);
         }

@@ -113,4 +113,13 @@ class ForgottenObjectsTest {
         assertThat(whole(true)).containsExactly(List.of("up 110"));
         assertThat(incomplete()).isEmpty();
     }
+
+    @Test
+    void partsOfTwoUploadsAreNotJoined() {
+        blob(1, owner("up", 1, 1, 0, 0, 100, 60_000, 100));
+        objects.addKnown(onDisks(2, 6), owner("up", 2, 1, 0, 0, 100, 70_000, 100));
+        objects.addKnown(onDisks(3, 6), owner("up", 3, 2, 0, 0, 10, 70_000, 10));
+        assertThat(whole(true)).isEmpty();
+        assertThat(incomplete()).containsExactly("up");
+    }
 }

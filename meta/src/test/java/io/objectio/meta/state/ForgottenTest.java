@@ -88,6 +88,17 @@ class ForgottenTest {
     }
 
     @Test
+    void aVersionHasTheTimeWhenItWasWritten() {
+        CommitObject object = object("a", blob(driver.nextBlob(), 10), 0, 10, Condition.NONE);
+        loseTheEndOfTheLog();
+
+        driver.lead(new Command.AdoptObjects(List.of(), List.of(object), List.of(StateDriver.START.minusSeconds(60))));
+
+        assertThat(((MetaResponse.ObjectFound) driver.lookup(bucket, "a")).version().modified())
+                .isEqualTo(StateDriver.START.minusSeconds(60));
+    }
+
+    @Test
     void anUploadOfThousandsOfPartsIsTakenIn() {
         WrittenBody body = driver.body(Stream.generate(() -> blob(driver.nextBlob(), 8)).limit(2_500).toArray(WrittenBlob[]::new));
         CommitObject object = new CommitObject(bucket, new io.objectio.common.id.ObjectKey("a"), StateDriver.head(20_000, "a"), body,
