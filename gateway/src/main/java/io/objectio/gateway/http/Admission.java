@@ -14,6 +14,8 @@ final class Admission {
     /** A connection with a head at its bound takes less, so that the rest of the process has room: some 10,000 for 512 MiB. */
     private static final int HEAP_FOR_A_CONNECTION = 48 << 10;
     private static final int MOST_CONNECTIONS = 32_768;
+    /** To disks, metadata and the connections to OSDs; half of all at most. */
+    private static final int DESCRIPTORS_LEFT = 8_192;
     private static final Duration SAID_EVERY = Duration.ofMinutes(1);
 
     private final int connections;
@@ -35,9 +37,10 @@ final class Admission {
                         : Long.MAX_VALUE);
     }
 
-    /** The JVM allows as much direct memory as heap, unless it is told otherwise. Half of the descriptors are left to disks, metadata and OSDs' connections. */
+    /** The JVM allows as much direct memory as heap, unless it is told otherwise. */
     static Admission within(long heapBytes, long descriptors) {
-        long connections = Math.min(MOST_CONNECTIONS, Math.min(heapBytes / HEAP_FOR_A_CONNECTION, descriptors / 2));
+        long connections = Math.min(MOST_CONNECTIONS,
+                Math.min(heapBytes / HEAP_FOR_A_CONNECTION, descriptors - Math.min(descriptors / 2, DESCRIPTORS_LEFT)));
         return new Admission((int) connections, HeadMemory.SHARED_BYTES, heapBytes / 8 * 3);
     }
 

@@ -8,6 +8,6 @@ class AdmissionTest {
     @Test
     void strangersLeaveDescriptorsToTheDisks() {
         assertThat(Admission.within(512 << 20, 4096).connections()).isEqualTo(2048);
-        assertThat(Admission.within(512 << 20, 1 << 20).connections()).isBetween(10_000, 11_000);
+        assertThat(Admission.within(512 << 20, 20_000).connections()).isBetween(10_000, 11_000);
     }
 }
