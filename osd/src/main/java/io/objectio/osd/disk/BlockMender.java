@@ -37,7 +37,7 @@ public final class BlockMender {
     /**
      * Writes content over the 4096 bytes at offset, durably, unless they can be read and are good.
      *
-     * @throws DiskIoException NOT_FOUND if the file or the disk is gone, and nothing was written; else the block is still bad
+     * @throws DiskIoException NOT_FOUND if the file or the disk is gone, and nothing was written; NO_DESCRIPTOR: ask again; else the block is still bad
      */
     public void check(Path path, long offset, Predicate<ByteBuffer> good, Supplier<ByteBuffer> content) throws DiskIoException {
         try {
@@ -45,7 +45,7 @@ public final class BlockMender {
                 return;
             }
         } catch (DiskIoException e) {
-            if (e.kind() == DiskIoException.Kind.NOT_FOUND) {
+            if (e.kind() == DiskIoException.Kind.NOT_FOUND || e.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
                 throw e;
             }
             // A device replaces a bad sector when it is written.

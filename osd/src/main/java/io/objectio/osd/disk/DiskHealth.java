@@ -98,10 +98,15 @@ public final class DiskHealth {
 
     /**
      * A failed write, sync, truncate or rename: out of space or the end of the disk's writes, by the kind of the failure. A path that leads
-     * nowhere because the whole directory is gone is neither: the disk is away, and nothing is unknown of the bytes it has.
+     * nowhere because the whole directory is gone is neither: the disk is away, and nothing is unknown of the bytes it has. Nor is a
+     * lack of descriptors: that call has not reached the disk.
      */
     public void writeFailed(DiskIoException failure) {
         if (isAway(failure)) {
+            return;
+        }
+        if (failure.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
+            log.warn("no file descriptor left, see `ulimit -n` disk={} cause=\"{}\"", disk, failure.getMessage());
             return;
         }
         report(failure.kind() == DiskIoException.Kind.NO_SPACE ? DiskEvent.SPACE_LOW : DiskEvent.WRITE_ERROR,

@@ -260,9 +260,10 @@ public final class LogWriter implements AutoCloseable {
         waiting.outcome().complete(outcome);
     }
 
-    /** Out of space cuts the group back and goes on when there is space; away is not written; anything else is the end of this log's writes. */
+    /** Out of space cuts the group back and goes on when there is space; away, or without a descriptor for a segment, nothing is written; anything else is the end of this log's writes. */
     private void ioFailed(DiskIoException failure) {
-        if (failure.kind() == DiskIoException.Kind.NOT_FOUND && !present.getAsBoolean()) {
+        if (failure.kind() == DiskIoException.Kind.NO_DESCRIPTOR
+                || (failure.kind() == DiskIoException.Kind.NOT_FOUND && !present.getAsBoolean())) {
             answerAll(new LogOutcome.Refused(String.valueOf(failure.getMessage())));
             return;
         }

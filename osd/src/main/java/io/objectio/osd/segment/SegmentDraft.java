@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * A segment while its file is filled with zeros, so that later syncs have no metadata to write. It has another name until it is finished. Where space ends
+ * A segment while its file is filled with zeros, so that later syncs have no metadata to write. It has another name until it is finished. Where space or descriptors end
  * it gives back what it took; after any other error the file is left to the next start, as this disk's writes are over. One thread at a time.
  */
 final class SegmentDraft {
@@ -77,7 +77,11 @@ final class SegmentDraft {
         file.close();
         orClose(inTheMaking(), () -> io.rename(inTheMaking(), named));
         orClose(named, () -> io.syncDirectory(layout.log()));
-        return new Segment(header.seed(), io.open(named, mode), bytes, () -> io.open(named, DiskIo.Mode.READ_DIRECT));
+        try {
+            return new Segment(header.seed(), io.open(named, mode), bytes, () -> io.open(named, DiskIo.Mode.READ_DIRECT));
+        } catch (DiskIoException e) {
+            throw givenUp(named, e);
+        }
     }
 
     /** Nobody needs it any more. */
@@ -90,11 +94,15 @@ final class SegmentDraft {
         try {
             work.run();
         } catch (DiskIoException e) {
-            file.close();
-            if (e.kind() == DiskIoException.Kind.NO_SPACE) {
-                io.unlink(now);
-            }
-            throw e;
+            throw givenUp(now, e);
         }
+    }
+
+    private DiskIoException givenUp(Path now, DiskIoException failure) throws DiskIoException {
+        file.close();
+        if (failure.kind() == DiskIoException.Kind.NO_SPACE || failure.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
+            io.unlink(now);
+        }
+        return failure;
     }
 }

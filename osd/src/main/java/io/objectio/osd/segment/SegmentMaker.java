@@ -65,6 +65,10 @@ final class SegmentMaker {
         try {
             return takeNext(groupBytes);
         } catch (DiskIoException e) {
+            if (e.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
+                // That may have been long ago.
+                return takeNext(groupBytes);
+            }
             if (e.kind() != DiskIoException.Kind.NO_SPACE) {
                 throw e;
             }
@@ -82,7 +86,7 @@ final class SegmentMaker {
                 segment = next.made.join();
             } catch (CompletionException e) {
                 if (e.getCause() instanceof DiskIoException failure) {
-                    // The next call tries anew, which only matters when space has come back.
+                    // The next call tries anew, which only matters when space or descriptors have come back.
                     make(nextBytes);
                     throw failure;
                 }

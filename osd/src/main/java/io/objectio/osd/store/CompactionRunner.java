@@ -221,7 +221,12 @@ final class CompactionRunner {
                 }
             };
         } catch (DiskIoException e) {
-            health.writeFailed(e);
+            if (e.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
+                // The segment may be unlinked and its folder not synced: it could come back when the tombstones of its shards have gone.
+                health.report(DiskEvent.WRITE_ERROR, String.valueOf(e.getMessage()));
+            } else {
+                health.writeFailed(e);
+            }
             return new CompactionResult.Skipped(segment, String.valueOf(e.getMessage()));
         } catch (IndexException e) {
             health.report(e.event(DiskEvent.WRITE_ERROR), String.valueOf(e.getMessage()));

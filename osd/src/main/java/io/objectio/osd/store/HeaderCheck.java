@@ -45,6 +45,7 @@ final class HeaderCheck {
             } else {
                 // Also where a copy of the superblock was deleted: the opening that follows makes it anew.
                 parts.health().writeFailed(e);
+                return e.kind() != DiskIoException.Kind.NO_DESCRIPTOR && writable();
             }
         }
         return writable();

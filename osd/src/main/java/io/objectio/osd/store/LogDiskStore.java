@@ -171,11 +171,7 @@ final class LogDiskStore implements DiskStore {
             new DiskNotes(parts.io(), identity.path()).write(name, value);
             return true;
         } catch (DiskIoException e) {
-            if (e.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
-                log.warn("note not kept disk={} cause=\"{}\"", identity.disk(), e.getMessage());
-            } else {
-                parts.health().writeFailed(e);
-            }
+            parts.health().writeFailed(e);
             return false;
         }
     }
