@@ -6,7 +6,6 @@ import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.ObjectKey;
 import io.objectio.protocol.manifest.Manifest;
 import io.objectio.protocol.meta.Extent;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -64,8 +64,6 @@ final class ForgottenObjects {
     private static final Comparator<Found> NEWER = Comparator
             .<Found, Boolean>comparing(found -> found.runs().stream().allMatch(run -> run.shards() >= TopologyAdmin.SCHEME.k()))
             .thenComparing(Found::written);
-    /** Clients begin several parts at once, in any order. */
-    private static final Duration AT_ONCE = Duration.ofSeconds(1);
 
     record Name(BucketId bucket, ObjectKey key) {}
 
@@ -102,9 +100,7 @@ final class ForgottenObjects {
 
     /** Whole objects and rewritten bytes; those that share a blob together. withUploads: the parts of an upload are an object, too. */
     List<List<Item>> whole(boolean withUploads) {
-        Map<Name, Found> newest = new LinkedHashMap<>();
-        written.values().stream().flatMap(one -> whole(one).stream()).filter(found -> found.parts() == 0)
-                .forEach(found -> newest.merge(name(found), found, ForgottenObjects::newer));
+        Map<Name, Found> newest = newestAtOnce();
         if (withUploads) {
             uploads().values().forEach(found -> newest.merge(name(found), found, ForgottenObjects::newer));
         }
@@ -118,6 +114,13 @@ final class ForgottenObjects {
             together.add(own);
         }
         return together.stream().map(List::copyOf).toList();
+    }
+
+    private Map<Name, Found> newestAtOnce() {
+        Map<Name, Found> newest = new LinkedHashMap<>();
+        written.values().stream().flatMap(one -> whole(one).stream()).filter(found -> found.parts() == 0)
+                .forEach(found -> newest.merge(name(found), found, ForgottenObjects::newer));
+        return newest;
     }
 
     private static Name name(Found found) { return new Name(found.bucket(), found.key()); }
@@ -140,37 +143,18 @@ final class ForgottenObjects {
                                 runs, owner.part()));
     }
 
-    /** By their keys: the newest of each part behind one another, if none is missing from the first to the last. */
+    /** By their keys: the newest of each part behind one another, if none is missing from the first to the last and all seem to be of one upload. */
     Map<Name, Found> uploads() {
-        Map<Name, TreeMap<Integer, Found>> known = parts(knownParts);
+        Map<Name, List<Found>> known = parts(knownParts);
         Map<Name, Found> uploads = new LinkedHashMap<>();
-        parts(written).forEach((name, all) -> {
-            if (all.lastKey() == all.size() && addLastParts(all, known.getOrDefault(name, new TreeMap<>()))) {
-                uploads.put(name, joined(all.values()));
-            }
-        });
+        parts(written).forEach((name, forgotten) -> UploadParts.ofOneUpload(forgotten, known.getOrDefault(name, List.of()))
+                .ifPresent(parts -> uploads.put(name, joined(parts))));
         return uploads;
     }
 
-    private static Map<Name, TreeMap<Integer, Found>> parts(Map<InstanceId, Written> of) {
-        Map<Name, TreeMap<Integer, Found>> parts = new LinkedHashMap<>();
-        of.values().stream().flatMap(one -> whole(one).stream()).filter(found -> found.parts() > 0)
-                .forEach(found -> parts.computeIfAbsent(name(found), _ -> new TreeMap<>()).merge(found.parts(), found,
-                        BinaryOperator.maxBy(Comparator.comparing(Found::written))));
-        return parts;
-    }
-
-    /**
-     * A short last part is often the first to be done; those that were begun before the others are of an earlier upload to the key. False where they may be of
-     * another one, as first parts are known too: such an upload is not guessed at.
-     */
-    private static boolean addLastParts(TreeMap<Integer, Found> parts, TreeMap<Integer, Found> known) {
-        int forgotten = parts.size();
-        Instant from = parts.values().stream().map(Found::written).min(Comparator.naturalOrder()).orElseThrow().minus(AT_ONCE);
-        for (Found next = known.get(parts.size() + 1); next != null && !next.written().isBefore(from); next = known.get(parts.size() + 1)) {
-            parts.put(next.parts(), next);
-        }
-        return parts.size() == forgotten || known.firstKey() > forgotten;
+    private static Map<Name, List<Found>> parts(Map<InstanceId, Written> of) {
+        return of.values().stream().flatMap(one -> whole(one).stream()).filter(found -> found.parts() > 0)
+                .collect(Collectors.groupingBy(ForgottenObjects::name, LinkedHashMap::new, Collectors.toList()));
     }
 
     private static Found joined(Collection<Found> parts) {
@@ -186,15 +170,18 @@ final class ForgottenObjects {
         return new Found(first.bucket(), first.key(), first.instance(), last, end, runs, parts.size());
     }
 
-    /** Names of which only some bytes are there; what was copied has none. */
+    /** Names of which only some bytes are there, or too few shards of the newest version; what was copied has none. */
     Set<Name> incomplete() {
         Map<Name, Found> uploads = uploads();
+        Map<Name, Found> newest = newestAtOnce();
         Set<Name> names = new LinkedHashSet<>();
         for (Written one : written.values()) {
             Manifest.Owner owner = one.first();
             if (owner.bucket().isPresent() && owner.key().isPresent()) {
                 Name name = new Name(owner.bucket().get(), owner.key().get());
-                if (whole(one).isEmpty() || (owner.part() > 0 && !uploads.containsKey(name))) {
+                if (whole(one).map(found -> found.parts() > 0
+                        ? !uploads.containsKey(name)
+                        : found.written().isAfter(Objects.requireNonNull(newest.get(name)).written())).orElse(true)) {
                     names.add(name);
                 }
             }

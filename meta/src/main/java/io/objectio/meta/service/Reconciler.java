@@ -141,7 +141,8 @@ final class Reconciler {
     private List<String> notTaken(boolean withUploads) {
         Map<BucketId, String> buckets = reads.view(ObjectNames::buckets).join();
         List<String> left = new ArrayList<>();
-        run.found.incomplete().forEach(name -> left.add(Adoption.name(buckets, name) + ": some of its bytes are missing"));
+        run.found.incomplete().forEach(name -> left
+                .add(Adoption.name(buckets, name) + ": some of its newest bytes are missing, or its parts may be of two uploads"));
         if (!withUploads) {
             run.found.uploads().forEach((name, upload) -> left.add(String.format(Locale.ROOT,
                     "%s: an upload of %d parts and %,d bytes, of which nobody knows whether it was completed: --uploads takes such in",

@@ -102,12 +102,14 @@ class ForgottenObjectsTest {
         blob(1, owner("a", 1, 0, 0, 0, 10, 1, 10));
         objects.add(onDisks(2, 3), owner("a", 2, 0, 0, 0, 11, 2, 11), Optional.empty());
         assertThat(whole(false)).containsExactly(List.of("a 10"));
+        assertThat(incomplete()).as("it may be acknowledged, and its disks away").containsExactly("a");
     }
 
     @Test
     void anUploadIsNotCutShortWhereItsLastPartHasARow() {
         blob(1, owner("up", 1, 1, 0, 0, 100, 60_000, 100));
         objects.addKnown(onDisks(2, 6), owner("up", 2, 2, 0, 0, 10, 59_990, 10));
+        objects.addKnown(onDisks(5, 6), owner("up", 5, 1, 0, 0, 100, 1_000, 100));
         objects.addKnown(onDisks(3, 6), owner("up", 3, 3, 0, 0, 1, 1_000, 1));
         objects.addKnown(onDisks(4, 6), owner("aborted", 4, 1, 0, 0, 5, 60_000, 5));
         assertThat(whole(true)).containsExactly(List.of("up 110"));
@@ -119,6 +121,27 @@ class ForgottenObjectsTest {
         blob(1, owner("up", 1, 1, 0, 0, 100, 60_000, 100));
         objects.addKnown(onDisks(2, 6), owner("up", 2, 1, 0, 0, 100, 70_000, 100));
         objects.addKnown(onDisks(3, 6), owner("up", 3, 2, 0, 0, 10, 70_000, 10));
+        assertThat(whole(true)).isEmpty();
+        assertThat(incomplete()).containsExactly("up");
+    }
+
+    @Test
+    void aShorterUploadGetsNoPartOfTheOneBeforeIt() {
+        for (int part = 1; part <= 3; part++) {
+            blob(part, owner("up", part, part, 0, 0, 100, 60_000 + part, 100));
+        }
+        blob(4, owner("up", 4, 1, 0, 0, 10, 70_000, 10));
+        blob(5, owner("up", 5, 2, 0, 0, 10, 75_000, 10));
+        assertThat(whole(true)).isEmpty();
+        assertThat(incomplete()).containsExactly("up");
+        blob(6, owner("up", 6, 3, 0, 0, 10, 80_000, 10));
+        assertThat(whole(true)).containsExactly(List.of("up 30"));
+    }
+
+    @Test
+    void aFirstPartThatWasSentAgainIsNotTheObject() {
+        objects.addKnown(onDisks(1, 6), owner("up", 1, 2, 0, 0, 100, 60_000, 100));
+        blob(2, owner("up", 2, 1, 0, 0, 100, 70_000, 100));
         assertThat(whole(true)).isEmpty();
         assertThat(incomplete()).containsExactly("up");
     }
