@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * at rest on A         AWAY, or its OSD DOWN, for the wait below                 BeginMove
  * A to B               one of the two is there, and not compared yet             nothing: the other may have the only copy of a shard
  * A to B, all settled  B is there                                                EndMove
- * A to B               A is HEALTHY again, and shards are as well on it as on B  CancelMove
+ * A to B               A is HEALTHY or FULL again, and as good a place as B      CancelMove
  * A to B               B FAILED, or away for the wait                            RetargetMove
  * A to B               B DRAINING or FULL, A is there                            RetargetMove; else the rest goes to stand-ins, as only B has what is settled
  * A to B               one of these two, A is there, no other disk (with room)   CancelMove; a drain waits for its FULL target
@@ -205,7 +205,7 @@ final class MovePlanning {
                 if (map.there(slot.current()) && complete.test(group, index)) {
                     return Optional.of(new Command.EndMove(group.id(), index, slot.current(), before, group.epoch()));
                 }
-                if (isHealthy(map, before) && !wanted.contains(new SlotMove(group.id(), index, before, slot.current()))
+                if (isWell(map, before) && !wanted.contains(new SlotMove(group.id(), index, before, slot.current()))
                         && !new SpreadBounds(map).misplaced(group, index, before)) {
                     return Optional.of(new Command.CancelMove(group.id(), index, slot.current(), before, group.epoch()));
                 }
@@ -269,8 +269,10 @@ final class MovePlanning {
         return nanos >= (group.scheme().m() - gone >= 2 ? longWait : least).toNanos();
     }
 
-    private static boolean isHealthy(ClusterMap map, DiskId disk) {
-        return map.disk(disk).filter(row -> row.state() == DiskState.HEALTHY && up(map, row)).isPresent();
+    /** A FULL disk keeps what it has as well as any, and the others may be short of room too. */
+    private static boolean isWell(ClusterMap map, DiskId disk) {
+        return map.disk(disk).filter(row -> (row.state() == DiskState.HEALTHY || row.state() == DiskState.FULL) && up(map, row))
+                .isPresent();
     }
 
     private static boolean up(ClusterMap map, DiskRow disk) {

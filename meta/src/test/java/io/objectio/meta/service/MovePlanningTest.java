@@ -209,9 +209,11 @@ class MovePlanningTest {
         slots.set(2, Slot.moving(disk(3), disk(7)));
 
         states.put(3, DiskState.SUSPECT);
-        assertThat(plan(0)).as("its inventory is being compared: it may lack what the new disk has").isEmpty();
-        states.put(3, DiskState.HEALTHY);
-        assertThat(plan(0)).containsExactly(new Command.CancelMove(PG, 2, disk(7), disk(3), EPOCH));
+        assertThat(plan(0)).as("it is slow, has read errors, or is being compared").isEmpty();
+        for (DiskState well : List.of(DiskState.HEALTHY, DiskState.FULL)) {
+            states.put(3, well);
+            assertThat(plan(0)).as("%s", well).containsExactly(new Command.CancelMove(PG, 2, disk(7), disk(3), EPOCH));
+        }
     }
 
     @Test
