@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Finds open segments whose files somebody has removed or replaced. Reads, writes and scrubs of such a one succeed, and all of it is gone with the next
- * start. A look costs one call to the disk, two while the log is written. One thread.
+ * Finds segments whose files somebody has removed or replaced. Reads, writes and scrubs of an open one succeed, and all of it is gone with the next
+ * start; the shards of another are listed, and nobody rebuilds them. A look costs one call to the disk, two while the log is written. One thread.
  */
 final class RemovedSegments {
     private final SegmentSet segments;
@@ -24,7 +24,7 @@ final class RemovedSegments {
         this.present = present;
     }
 
-    /** Looks at the segment that was written since the last look, and at the next of all that are open; returns the sequence of one that is removed. */
+    /** Looks at the segment that was written since the last look, at one that a read has missed, and at the next of all that are open; returns the sequence of one that is removed. */
     Optional<Long> look() throws DiskIoException {
         long synced = writer.syncedBytes();
         long current = writer.currentSegment();
@@ -32,6 +32,10 @@ final class RemovedSegments {
         syncedBytes = synced;
         if (written && isRemoved(current)) {
             return Optional.of(current);
+        }
+        Optional<Long> missed = segments.takeMissed();
+        if (missed.isPresent() && isRemoved(missed.get())) {
+            return missed;
         }
         NavigableSet<Long> open = segments.openNow();
         if (open.isEmpty()) {

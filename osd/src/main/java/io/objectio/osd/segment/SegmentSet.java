@@ -47,6 +47,8 @@ public final class SegmentSet implements AutoCloseable {
     private final LinkedHashMap<Long, Segment> open = new LinkedHashMap<>(16, 0.75f, true);
     /** The sum of fileBytes: each look at the disk's state asks for it, and a large disk has tens of thousands. */
     private long totalBytes;
+    /** The last known one whose file was not found. */
+    private volatile Optional<Long> missed = Optional.empty();
 
     /** @param syncs how groups are to be made durable; NONE is a read-only one */
     public SegmentSet(DiskIo io, DiskLayout layout, DiskId disk, ClusterId cluster, Clock clock, RandomSource random, int maxOpen,
@@ -181,6 +183,9 @@ public final class SegmentSet implements AutoCloseable {
             file = io.open(layout.segment(sequence), readOnly() ? DiskIo.Mode.READ : DiskIo.Mode.READ_WRITE);
         } catch (DiskIoException e) {
             if (isKnown(sequence)) {
+                if (e.kind() == DiskIoException.Kind.NOT_FOUND) {
+                    missed = Optional.of(sequence);
+                }
                 throw e;
             }
             return Optional.empty();
@@ -267,10 +272,21 @@ public final class SegmentSet implements AutoCloseable {
     /** Sequences of the segments that are open. */
     synchronized NavigableSet<Long> openNow() { return new TreeSet<>(open.keySet()); }
 
-    /** Whether the segment is open and its path leads to no file or to another one. Not so of one that {@link #remove} has taken. */
+    /** A segment whose file somebody wanted and did not find since the last call. */
+    Optional<Long> takeMissed() {
+        Optional<Long> last = missed;
+        missed = Optional.empty();
+        return last;
+    }
+
+    /** Whether the segment's path leads to no file, or to another than is open. Not so of one that {@link #remove} has taken. */
     boolean hasLostItsName(long sequence) throws DiskIoException {
+        if (!isKnown(sequence)) {
+            return false;
+        }
         Optional<FileIdentity> held = identityOfOpen(sequence);
-        return held.isPresent() && !held.equals(io.identify(layout.segment(sequence))) && isKnown(sequence);
+        Optional<FileIdentity> named = io.identify(layout.segment(sequence));
+        return (named.isEmpty() || (held.isPresent() && !held.equals(named))) && isKnown(sequence);
     }
 
     /** Not by {@code get}, which would count as a use. */

@@ -153,7 +153,7 @@ public final class ShardLog implements AutoCloseable {
         return segments.isKnown(sequence);
     }
 
-    /** One look for an open segment whose file somebody has removed, see {@link RemovedSegments}. One thread, which may wait for the disk. */
+    /** One look for a segment whose file somebody has removed, see {@link RemovedSegments}. One thread, which may wait for the disk. */
     public Optional<Long> lookForRemovedSegment() throws DiskIoException {
         return removed.look();
     }

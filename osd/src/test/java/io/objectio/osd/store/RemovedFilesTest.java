@@ -11,6 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody removes files of a disk. Those that are open can still be read and written, and are gone with the next start. */
 class RemovedFilesTest extends FaultyStoreFixture {
@@ -29,20 +31,29 @@ class RemovedFilesTest extends FaultyStoreFixture {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     @DisplayName("S14: the shards of an older segment that was removed are lost in the inventory, and can be written again")
-    void knowsWhatWasInARemovedSegment() throws Exception {
+    void knowsWhatWasInARemovedSegment(boolean wasOpen) throws Exception {
         try (DiskStore store = open()) {
             assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
         }
         try (DiskStore store = open()) {
             assertThat(get(put(store, 2))).isInstanceOf(WriteResult.Stored.class);
-            assertThat(verify(store, 1)).as("its segment is open from here on").isInstanceOf(ShardVerification.Intact.class);
-            disk.unlink(layout.segment(1));
+            if (wasOpen) {
+                assertThat(verify(store, 1)).as("its segment is open from here on").isInstanceOf(ShardVerification.Intact.class);
+                disk.unlink(layout.segment(1));
+            } else {
+                for (long number = 3; number < 700; number++) {
+                    assertThat(get(put(store, number))).as("newer segments close it").isInstanceOf(WriteResult.Stored.class);
+                }
+                disk.unlink(layout.segment(1));
+                assertThat(verify(store, 1)).isInstanceOf(ShardVerification.Unavailable.class);
+            }
             Ticks.until(store, DiskState.FAILED);
         }
         try (DiskStore store = open()) {
-            assertThat(get(store.list(Optional.empty(), 10, true))).filteredOn(ShardEntry::lost).extracting(ShardEntry::shard)
+            assertThat(get(store.list(Optional.empty(), 1000, true))).filteredOn(ShardEntry::lost).extracting(ShardEntry::shard)
                     .containsExactly(Shards.id(1));
             assertThat(verify(store, 2)).isInstanceOf(ShardVerification.Intact.class);
             assertThat(get(put(store, 1))).isInstanceOf(WriteResult.Stored.class);
