@@ -164,10 +164,10 @@ public final class OsdNode implements AutoCloseable {
             reporter.diskChanged(disk, state, cause);
         }
 
-        /** Meta hears of it with the next heartbeat. */
         @Override
         public void refused(Path path, Optional<DiskId> last, DiskState state) {
             last.ifPresentOrElse(disk -> metrics.shown(disk, state), () -> metrics.shown(path, state));
+            reporter.closedDiskChanged();
         }
     }
 

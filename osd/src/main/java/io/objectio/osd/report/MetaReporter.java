@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,6 +77,7 @@ public final class MetaReporter implements AutoCloseable {
     private final MapWatcher mapWatcher;
     private final CompletableFuture<Void> firstRegistered = new CompletableFuture<>();
     private final List<DiskStore> toCompare = new ArrayList<>();
+    private final AtomicBoolean closedDiskChanged = new AtomicBoolean();
     private State state = State.UNKNOWN;
     private boolean registerAgain;
     private boolean beating;
@@ -139,6 +141,11 @@ public final class MetaReporter implements AutoCloseable {
     /** A disk changed its state; told to meta at once. */
     public void diskChanged(DiskIdentity disk, DiskState now, String cause) {
         tell(change(disk, now, cause));
+    }
+
+    /** A disk that is not open changed its state; told to meta after the next heartbeat. */
+    public void closedDiskChanged() {
+        closedDiskChanged.set(true);
     }
 
     /**
@@ -331,7 +338,11 @@ public final class MetaReporter implements AutoCloseable {
             }
             fence.heardFromMeta(sent);
             slow.look(disks.open(), seen.peers());
-            compareWhatIsFailedThereOnly();
+            if (closedDiskChanged.getAndSet(false)) {
+                compareWithMap();
+            } else {
+                compareWhatIsFailedThereOnly();
+            }
             seen.condemned().forEach(sweep::sweep);
         });
     }

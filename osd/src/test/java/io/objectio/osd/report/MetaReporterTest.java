@@ -50,6 +50,7 @@ class MetaReporterTest {
     private final MemoryStore store = new MemoryStore(DISK, OSD, Path.of("/d1"));
     private final List<DiskStore> open = new ArrayList<>(List.of(store));
     private boolean broken;
+    private io.objectio.osd.disk.DiskState ofClosed = io.objectio.osd.disk.DiskState.AWAY;
     private final Disks disks = new Disks() {
         @Override
         public Optional<DiskStore> find(DiskId disk) { return open.stream().filter(one -> one.identity().disk().equals(disk)).findFirst(); }
@@ -64,6 +65,9 @@ class MetaReporterTest {
 
         @Override
         public boolean isAway(DiskId disk) { return false; }
+
+        @Override
+        public Closed closed(DiskRow disk) { return new Closed(ofClosed, ""); }
     };
     private final WriteFence fence = new WriteFence(time, Duration.ofSeconds(30));
     private final List<DiskStore> compared = new ArrayList<>();
@@ -233,6 +237,18 @@ class MetaReporterTest {
         pass(3);
         assertThat(meta.heartbeats.getLast().disks()).hasSize(2).contains(
                 new DiskReport(new DiskId(0, 7), "/d7", Incarnation.of(1, 3), DiskState.AWAY, 5, 0, 0, 0, 0, "not there"));
+    }
+
+    @Test
+    void tellsOfADiskThatIsBackAndCannotBeOpenedWhileTheMapStandsStill() {
+        meta.map = FakeMeta.map(2,
+                List.of(new DiskRow(new DiskId(0, 7), OSD, "/d7", Incarnation.of(1, 3), DiskState.AWAY, 5, FailureDomain.ofHost("h"))));
+        reporter.start();
+        pass(3);
+        ofClosed = io.objectio.osd.disk.DiskState.FAILED;
+        reporter.closedDiskChanged();
+        pass(9);
+        assertThat(meta.told(Mutation.DiskChanged.class)).extracting(Mutation.DiskChanged::state).containsExactly(DiskState.FAILED);
     }
 
     @Test
