@@ -52,6 +52,9 @@ class OsdLeavesAClusterIT {
             await().atMost(Duration.ofMinutes(1)).until(() -> OperatorCli.verifies(cluster.data()));
             assertThat(Files.readString(cluster.data().resolve("meta1/log"))).containsOnlyOnce("osd state osd=osd5 before=UP after=DOWN");
             assertThat(cluster.metrics("meta1")).contains("objectio_osd_up{osd=\"osd5\"} 0", "objectio_osd_up{osd=\"osd4\"} 1");
+            cluster.start("osd5");
+            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(Files.readString(cluster.data().resolve("meta1/log")))
+                    .containsOnlyOnce("osd state osd=osd5 before=DOWN after=UP"));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.SessionId;
@@ -15,11 +16,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,6 +117,18 @@ final class LeaderWork {
         return true;
     }
 
+    /** By the rows too: an OSD that was started anew is UP by its registration. */
+    private void sayStates(List<OsdRow> rows, List<Command.SetOsdState> changes, long now) {
+        Map<OsdId, OsdState> next = changes.stream().collect(Collectors.toMap(Command.SetOsdState::osd, Command.SetOsdState::to));
+        for (OsdRow row : rows) {
+            OsdState after = next.getOrDefault(row.id(), row.state());
+            OsdState before = Objects.requireNonNullElse(said.put(row.id(), after), row.state());
+            if (before != after) {
+                log.warn("osd state osd={} before={} after={} cause=\"{}\"", row.id(), before, after, heartbeats.lastHeard(row.id(), now));
+            }
+        }
+    }
+
     private List<Command> judge() {
         long now = ticker.nanos();
         if (!pauses.mayJudge(now)) {
@@ -122,13 +137,9 @@ final class LeaderWork {
         List<Command> commands = new ArrayList<>();
         try (MetaReader reader = metaLog.read()) {
             ClusterMap map = cache.map(reader);
-            for (Command.SetOsdState change : heartbeats.judge(map.osds(), now)) {
-                if (said.put(change.osd(), change.to()) != change.to()) {
-                    log.warn("osd state osd={} before={} after={} cause=\"{}\"", change.osd(), change.from(), change.to(),
-                            heartbeats.lastHeard(change.osd(), now));
-                }
-                commands.add(change);
-            }
+            List<Command.SetOsdState> changes = heartbeats.judge(map.osds(), now);
+            sayStates(map.osds(), changes, now);
+            commands.addAll(changes);
             List<SessionId> open = reader.openSessions().stream().map(MetaReader.OpenSession::session).toList();
             for (SessionId session : leases.expired(open, now)) {
                 log.info("session ended, its lease ran out session={}", session);
