@@ -45,13 +45,16 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups are made as disks come, and shards on (fake) OSDs are compared with the metadata. */
 class VerifyTest {
+    private static final String KEEPS_GARBAGE = "keepsGarbage";
     private static final CrcList CRCS = CrcList.of(new int[]{11, 12, 13, 14, 15, 16});
 
     @TempDir
@@ -63,9 +66,10 @@ class VerifyTest {
     private SessionId session = SessionId.NONE;
 
     @BeforeEach
-    void start() throws Exception {
-        NodeFixture.Node node = fixture.startAlone(directory,
-                MetaServiceConfig.DEFAULT.withRemoval(new RemovalConfig(Duration.ZERO, true)));
+    void start(TestInfo test) throws Exception {
+        NodeFixture.Node node = fixture.startAlone(directory, test.getTags().contains(KEEPS_GARBAGE)
+                ? MetaServiceConfig.DEFAULT
+                : MetaServiceConfig.DEFAULT.withRemoval(new RemovalConfig(Duration.ZERO, true)));
         resources.add(node);
         MemoryNetwork.Registration server = fixture.network.serve("osd1", osd, Runnable::run, 1000);
         resources.add(server);
@@ -203,6 +207,21 @@ class VerifyTest {
         assertThat(object.shards()).allMatch(shard -> shard.health() == ShardHealth.OK).extracting(AdminResponse.VerifiedShard::sound)
                 .containsExactly(false, false, false, true, true, true);
         assertThat(((AdminResponse.RepairStatus) fixture.ask(meta, new AdminRequest.GetRepairStatus())).waiting()).isPositive();
+    }
+
+    @Test
+    @Tag(KEEPS_GARBAGE)
+    @DisplayName("S81: a lost object that was deleted is no lost data, though its blob stays for the garbage window")
+    void aLossEndsWithItsObject() throws Exception {
+        BucketId bucket = fixture.createBucket(meta, session, 1, "photos");
+        putObject(fixture.awaitGroups(meta).pgs().getFirst(), bucket).subList(0, 3).forEach(osd.crcs::remove);
+        assertThat(sum(verifyFull(), AdminResponse.VerifiedPage::unrecoverable)).isEqualTo(1);
+
+        fixture.submit(meta, session, 3, new Mutation.DeleteObjects(bucket, List.of(new ObjectKey("key")), Condition.NONE));
+
+        List<AdminResponse.VerifiedPage> pages = verifyFull();
+        assertThat(sum(pages, AdminResponse.VerifiedPage::blobs)).isEqualTo(1);
+        assertThat(pages).allMatch(page -> page.unrecoverable() == 0 && page.problems().isEmpty());
     }
 
     /** Its rows are read, and the disks answer when osd.ready is done. */

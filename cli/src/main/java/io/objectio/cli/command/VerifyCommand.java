@@ -52,6 +52,8 @@ final class VerifyCommand implements Callable<Integer> {
                 }
                 cursor = page.cursor();
             }
+        } catch (CliFailure failure) {
+            throw sum.blobs() == 0 ? failure : new CliFailure(failure.code(), failure.getMessage() + "; " + sum.soFar(), failure);
         } finally {
             progress.end();
         }

@@ -26,6 +26,14 @@ public record VerifyFullView(long blobs, long shards, long corrupt, long missing
                 problemsLeftOut + problems.size() + page.problems().size() - all.size(), millisSoFar);
     }
 
+    /** For a run that broke off, perhaps after hours. */
+    public String soFar() {
+        return "until then " + Units.counted(blobs, "blob") + " checked: " + Units.count(unrecoverable)
+                + " with too few intact shards; shards: "
+                + Units.count(corrupt) + " corrupt, " + Units.count(missing) + " missing, " + Units.count(unreachable) + " unreachable, "
+                + Units.count(unreferenced) + " unnamed" + (problems.isEmpty() ? "" : "; the first problem: " + problems.getFirst());
+    }
+
     @Override
     public String schema() { return "verify.full/v1"; }
 

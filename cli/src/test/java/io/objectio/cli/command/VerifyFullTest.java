@@ -61,10 +61,13 @@ class VerifyFullTest {
 
     @Test
     void givesUpWhenTheStoreStaysAway() {
-        console.store.answer(new AdminRequest.VerifyFull(""), page("a", false, 1, 0, 0)).answer(new AdminRequest.VerifyFull("a"),
-                new MetaResponse.Failed(MetaError.NO_QUORUM, "no leader"));
+        console.store.answer(new AdminRequest.VerifyFull(""), page("a", false, 7, 3, 1, "shard 3 of blob x is corrupt"))
+                .answer(new AdminRequest.VerifyFull("a"), new MetaResponse.Failed(MetaError.NO_QUORUM, "no leader"));
         console.rounds = 1000;
         assertThat(console.ask("verify", "--full")).isEqualTo(3);
+        assertThat(console.err).contains(
+                "no leader; until then 7 blobs checked: 1 with too few intact shards; shards: 3 corrupt, 0 missing",
+                "the first problem: shard 3 of blob x is corrupt");
         assertThat(console.pauses.stream().reduce(Duration.ZERO, Duration::plus)).isEqualTo(Duration.ofMinutes(5));
     }
 

@@ -62,7 +62,7 @@ final class AdminService implements AutoCloseable {
     private final ScrubAdmin scrubAdmin;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("meta-admin-", 0).factory());
 
-    AdminService(MetaServiceConfig config, MetaLog metaLog, FreshReads reads, StateCache cache, Heartbeats heartbeats,
+    AdminService(MetaServiceConfig config, MetaLog metaLog, FreshReads reads, FreshReads walks, StateCache cache, Heartbeats heartbeats,
             RepairDesk desk, OrphanSweep orphans, GroupAdmin group, MetaService.Surroundings around) {
         this.group = group;
         this.groupReport = new GroupReport(() -> metaLog.member().status(), metaLog.watch()::damage, around.rpc());
@@ -75,7 +75,7 @@ final class AdminService implements AutoCloseable {
         this.ticker = around.ticker();
         this.random = around.random();
         this.rpc = around.rpc();
-        this.verifier = new Verifier(reads, cache, desk, new DivergedMembers(metaLog, around.rpc()), around.rpc());
+        this.verifier = new Verifier(reads, walks, cache, desk, new DivergedMembers(metaLog, around.rpc()), around.rpc());
         this.reconciler = new Reconciler(reads, cache, metaLog, around.rpc());
         this.removalAdmin = new RemovalAdmin(config.removal(), metaLog, reads, heartbeats, orphans, reconciler, ticker);
         this.diskAdministration = new DiskAdministration(metaLog, reads, cache, desk, around.rpc(), around.scheduler(), this::disk);

@@ -120,7 +120,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.removed = new RemovedDisks(reads, around.rpc());
         replica.onApplied(this::stateChanged);
         this.group = new GroupAdmin(metaLog, config.faultSwitches(), around);
-        this.admin = new AdminService(config, metaLog, reads, cache, heartbeats, desk, orphans, group, around);
+        this.admin = new AdminService(config, metaLog, reads, walks, cache, heartbeats, desk, orphans, group, around);
     }
 
     private OrphanSweep.Door door() {

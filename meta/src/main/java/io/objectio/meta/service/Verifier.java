@@ -49,14 +49,17 @@ final class Verifier {
     private static final String ROWS = "r:";
 
     private final FreshReads reads;
+    /** For what takes long: clients' lookups do not wait behind it. */
+    private final FreshReads walks;
     private final StateCache cache;
     private final RepairDesk desk;
     private final DivergedMembers diverged;
     private final DiskCalls calls;
     private final ShardChecks checks;
 
-    Verifier(FreshReads reads, StateCache cache, RepairDesk desk, DivergedMembers diverged, Rpc rpc) {
+    Verifier(FreshReads reads, FreshReads walks, StateCache cache, RepairDesk desk, DivergedMembers diverged, Rpc rpc) {
         this.reads = reads;
+        this.walks = walks;
         this.cache = cache;
         this.desk = desk;
         this.diverged = diverged;
@@ -121,23 +124,38 @@ final class Verifier {
         }
         ShardChecks.Checked checked = checks.check(new ShardChecks.Rows(page.map(), page.blobs()));
         ShardChecks.Rows now = checked.rows();
+        Map<BlobId, Boolean> unreadable = unreadable(checked);
         Tally tally = new Tally();
-        Map<BlobId, Integer> good = new HashMap<>();
         for (Expected shard : checked.shards()) {
+            if (!unreadable.getOrDefault(shard.shard().blob(), true)) {
+                continue;
+            }
             Found what = checked.of(shard);
             tally.count(shard, what, now.map());
             if (what.health() == ShardHealth.OK && page.givenUp().contains(shard.shard())) {
                 // It was a cable, or somebody has put the file back: it counts again when repair has seen that too.
                 tally.doubt(shard, Finding.Kind.CORRUPT);
             }
-            good.merge(shard.shard().blob(), what.health() == ShardHealth.OK ? 1 : 0, Integer::sum);
         }
         desk.findings(now.map(), tally.findings);
-        long unrecoverable = now.blobs().stream()
-                .filter(blob -> good.getOrDefault(blob.blob(), 0) < page.map().pg(blob.pg()).map(pg -> pg.scheme().k()).orElse(0)).count();
+        long unrecoverable = unreadable.values().stream().filter(owned -> owned).count();
         BlobRow last = page.blobs().getLast();
         return new AdminResponse.VerifiedPage("b:" + place(last.pg(), last.blob()), false, page.total(), now.blobs().size(),
                 checked.shards().size(), tally.corrupt, tally.missing, tally.unreachable, unrecoverable, 0, tally.problems);
+    }
+
+    /** Blobs with too few intact shards, and whether anybody owns them: a lost object that was deleted since is no finding. */
+    private Map<BlobId, Boolean> unreadable(ShardChecks.Checked checked) {
+        Map<BlobId, Long> good = checked.shards().stream().filter(shard -> checked.of(shard).health() == ShardHealth.OK)
+                .collect(Collectors.groupingBy(shard -> shard.shard().blob(), Collectors.counting()));
+        List<BlobRow> blobs = checked.rows().blobs().stream().filter(
+                blob -> good.getOrDefault(blob.blob(), 0L) < checked.rows().map().pg(blob.pg()).map(pg -> pg.scheme().k()).orElse(0))
+                .toList();
+        return blobs.isEmpty()
+                ? Map.of()
+                : reads.view(
+                        reader -> blobs.stream().collect(Collectors.toMap(BlobRow::blob, blob -> reader.blobOwned(blob.pg(), blob.blob()))))
+                        .join();
     }
 
     /** Shards are read whole: so many blobs that a page is answered in seconds. */
@@ -227,9 +245,9 @@ final class Verifier {
     /** What operators are told of missing shards is counted as rows change; here it is compared with the rows, and the rows with each other. */
     private Message rowsPage(String place) {
         MetaReader.RowsChecked checked;
-        // The last step may outlast its caller, who asks again: heartbeats and lookups keep the other threads.
+        // The last step may outlast its caller, who asks again: repair keeps the other threads.
         synchronized (this) {
-            checked = reads.view(reader -> reader.checkRows(cache.map(reader), place)).join();
+            checked = walks.view(reader -> reader.checkRows(cache.map(reader), place)).join();
         }
         List<String> problems = new ArrayList<>(checked.next().isEmpty() ? diverged.find() : List.of());
         problems.addAll(checked.problems());

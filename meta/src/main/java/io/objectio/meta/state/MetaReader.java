@@ -421,6 +421,11 @@ public final class MetaReader implements AutoCloseable {
     /** A place in the blobs. */
     public record BlobCursor(PgId pg, BlobId blob) {}
 
+    /** Has an object, or a part of an upload, bytes in the blob? */
+    public boolean blobOwned(PgId pg, BlobId blob) {
+        return BlobCatalog.find(view, pg, blob).filter(record -> record.life() == BlobRecord.Life.LIVE).isPresent();
+    }
+
     /** Is there a row for the blob? One without a row whose session has ended is an orphan. */
     public boolean blobKnown(PgId pg, BlobId blob) {
         return BlobCatalog.find(view, pg, blob).isPresent();
