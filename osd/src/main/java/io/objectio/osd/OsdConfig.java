@@ -50,7 +50,7 @@ public record OsdConfig(String name, String listen, String advertise, String ops
     public record Test(boolean enabled) {}
 
     public static final OsdConfig DEFAULT = new OsdConfig("", "0.0.0.0:9200", "", "127.0.0.1:9202", List.of(), 0,
-            new ByteSize(64 << 20), Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofSeconds(30), new Domain("dc1", "rack1", ""),
+            new ByteSize(64 << 20), Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofSeconds(20), new Domain("dc1", "rack1", ""),
             ClusterConfig.DEFAULT, CodecConfig.DEFAULT, new Scrub(new ByteRate(32 << 20), 64, List.of("0 2 * * 6")),
             new SlowDisk(SlowLimits.DEFAULT.factor(), SlowLimits.DEFAULT.floor()), FailureLimits.DEFAULT, new Test(false));
 
