@@ -70,11 +70,13 @@ public final class ShardedObjectReader implements ObjectReader {
         }
     }
 
-    /** Streams the bytes of one extent of that instance, whose blob's row this is. Errors: as {@link #read}. */
-    public void read(MetaResponse.OwnedExtent owned, MetaResponse.BlobRow blob, Sink sink)
+    /** Streams all bytes of a blob, and fails before the last ones unless they have its plain CRC. Errors: as {@link #read}. */
+    public void read(MetaResponse.BlobRow blob, Sink sink)
             throws IOException, ReadUnavailableException, MetaUnavailableException, InterruptedException {
-        Extent extent = owned.extent();
-        read(owned.instance(), new MetaResponse.Extents(List.of(extent), List.of(blob), false), extent.offset(), extent.end() - 1, sink);
+        // Of no object: a long read asks where its object's bytes are now, and has to stay with this blob.
+        read(new InstanceId(0, 0),
+                new MetaResponse.Extents(List.of(new Extent(0, blob.pg(), blob.blob(), 0, blob.length())), List.of(blob), false), 0,
+                blob.length() - 1, sink);
     }
 
     private void read(InstanceId instance, MetaResponse.Extents found, long first, long last, Sink sink)

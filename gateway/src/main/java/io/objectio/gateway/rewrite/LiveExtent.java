@@ -6,12 +6,23 @@ import io.objectio.protocol.meta.MetaResponse.BlobRow;
 import io.objectio.protocol.meta.MetaResponse.OwnedExtent;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.WrittenBody;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
 /** Live bytes in a blob that is mostly dead. */
 record LiveExtent(BlobRow blob, OwnedExtent owned) {
     long length() { return owned.extent().length(); }
+
+    /** Copies what it has of bytes that begin there in the blob, to their place among its own. Changes no position. */
+    void copy(ByteBuffer bytes, long at, ByteBuffer own) {
+        long begin = owned.extent().blobOffset();
+        long from = Math.max(at, begin);
+        long to = Math.min(at + bytes.remaining(), begin + length());
+        if (from < to) {
+            own.put((int) (from - begin), bytes, bytes.position() + (int) (from - at), (int) (to - from));
+        }
+    }
 
     /** What makes the bytes that were written anew those of the extent. */
     Mutation.OfBody move(WrittenBody to) {

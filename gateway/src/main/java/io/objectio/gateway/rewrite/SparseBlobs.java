@@ -8,12 +8,12 @@ import io.objectio.gateway.cluster.MetaClient;
 import io.objectio.gateway.cluster.MetaUnavailableException;
 import io.objectio.gateway.read.ReadUnavailableException;
 import io.objectio.gateway.read.ShardedObjectReader;
+import io.objectio.gateway.write.BodySource;
 import io.objectio.gateway.write.StripedObjectWriter;
 import io.objectio.gateway.write.WriteUnavailableException;
 import io.objectio.protocol.manifest.Manifest;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
-import io.objectio.protocol.meta.MetaResponse.OwnedExtent;
 import io.objectio.protocol.meta.MetaResponse.SparseBlob;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.WrittenBody;
@@ -22,10 +22,14 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +41,8 @@ import org.slf4j.LoggerFactory;
 public final class SparseBlobs implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SparseBlobs.class);
     private static final Duration EVERY = Duration.ofSeconds(10);
+    /** What could not be read or written is seldom mended sooner. */
+    private static final Duration AFTER_TROUBLE = Duration.ofMinutes(1);
     private static final Duration CALL = Duration.ofSeconds(10);
     private static final int BLOBS_AT_ONCE = 16;
     private static final int REST_FACTOR = 3;
@@ -50,6 +56,7 @@ public final class SparseBlobs implements AutoCloseable {
     private final Ticker ticker;
     private final RandomSource random;
     private final AtomicBoolean running = new AtomicBoolean();
+    private volatile long restsUntil;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Scheduler.Cancellable timer;
 
@@ -60,11 +67,12 @@ public final class SparseBlobs implements AutoCloseable {
         this.writer = writer;
         this.ticker = ticker;
         this.random = random;
+        this.restsUntil = ticker.nanos();
         this.timer = scheduler.repeat(EVERY, this::begin);
     }
 
     private void begin() {
-        if (running.compareAndSet(false, true)) {
+        if (ticker.nanos() - restsUntil >= 0 && running.compareAndSet(false, true)) {
             Thread _ = Thread.ofVirtual().name("sparse-blobs").start(this::pass);
         }
     }
@@ -81,9 +89,13 @@ public final class SparseBlobs implements AutoCloseable {
                 goesOn = round.moved() + round.unreadable() > 0
                         && !closed.await(REST_FACTOR * (ticker.nanos() - began), TimeUnit.NANOSECONDS);
             }
+            if (unreadable > 0) {
+                restsUntil = ticker.nanos() + AFTER_TROUBLE.toNanos();
+            }
         } catch (MetaUnavailableException e) {
             log.debug("no metadata now, blobs that are mostly dead are looked for later", e);
         } catch (WriteUnavailableException e) {
+            restsUntil = ticker.nanos() + AFTER_TROUBLE.toNanos();
             log.info("blobs that are mostly dead are rewritten later cause=\"{}\"", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -95,7 +107,7 @@ public final class SparseBlobs implements AutoCloseable {
     /** Some of them, behind those that cannot be read. */
     private Round round(int skip) throws MetaUnavailableException, WriteUnavailableException, InterruptedException {
         if (!(meta.ask(new MetaRequest.ListSparse(skip, BLOBS_AT_ONCE), CALL) instanceof MetaResponse.SparseBlobs(var found))
-                || found.isEmpty()) {
+                || found.isEmpty() || !writer.writesWell()) {
             return new Round(0, 0);
         }
         List<SparseBlob> blobs = new ArrayList<>(found);
@@ -106,14 +118,13 @@ public final class SparseBlobs implements AutoCloseable {
         for (SparseBlob blob : blobs) {
             try {
                 List<Manifest.Owner> owners = reader.manifest(blob.row()).map(Manifest::owners).orElse(List.of());
-                for (OwnedExtent owned : blob.live()) {
-                    LiveExtent live = new LiveExtent(blob.row(), owned);
-                    if (live.length() <= StripedObjectWriter.MAX_SMALL_BYTES) {
-                        small.add(new StripedObjectWriter.Small(live.whole(owners), read(live),
-                                live.move(new WrittenBody(owned.instance(), List.of(), List.of()))));
-                    } else {
-                        moved += moveAlone(live, owners);
-                    }
+                Map<Boolean, List<LiveExtent>> bySize = blob.live().stream().map(owned -> new LiveExtent(blob.row(), owned))
+                        .collect(Collectors.partitioningBy(live -> live.length() <= StripedObjectWriter.MAX_SMALL_BYTES));
+                read(blob.row(), bySize.getOrDefault(true, List.of()))
+                        .forEach((live, bytes) -> small.add(new StripedObjectWriter.Small(live.whole(owners), bytes,
+                                live.move(new WrittenBody(live.owned().instance(), List.of(), List.of())))));
+                for (LiveExtent live : bySize.getOrDefault(false, List.of())) {
+                    moved += moveAlone(live, owners);
                 }
             } catch (IOException | ReadUnavailableException e) {
                 unreadable++;
@@ -128,29 +139,28 @@ public final class SparseBlobs implements AutoCloseable {
         return new Round(moved, unreadable);
     }
 
-    private ByteBuffer read(LiveExtent live)
+    /** Out of all of the blob, as only that has a CRC of its plain bytes: what was decoded from wrong parity would get good checksums, and replace the right bytes. */
+    private Map<LiveExtent, ByteBuffer> read(MetaResponse.BlobRow blob, List<LiveExtent> wanted)
             throws IOException, ReadUnavailableException, MetaUnavailableException, InterruptedException {
-        ByteBuffer bytes = ByteBuffer.allocate((int) live.length());
-        reader.read(live.owned(), live.blob(), payload -> {
-            try (Payload held = payload) {
-                bytes.put(held.bytes());
-            }
-        });
-        return bytes.flip();
+        Map<LiveExtent, ByteBuffer> copies = new LinkedHashMap<>();
+        wanted.forEach(live -> copies.put(live, ByteBuffer.allocate(Math.toIntExact(live.length()))));
+        AtomicLong position = new AtomicLong();
+        if (!copies.isEmpty()) {
+            reader.read(blob, payload -> {
+                try (Payload held = payload) {
+                    long at = position.getAndAdd(held.length());
+                    copies.forEach((live, copy) -> live.copy(held.bytes(), at, copy));
+                }
+            });
+        }
+        return copies;
     }
 
+    /** Less than half of a blob, on the heap. */
     private int moveAlone(LiveExtent live, List<Manifest.Owner> owners)
-            throws IOException, MetaUnavailableException, WriteUnavailableException, InterruptedException {
-        CopiedBody.Reading reading = sink -> {
-            try {
-                reader.read(live.owned(), live.blob(), sink);
-            } catch (ReadUnavailableException | MetaUnavailableException e) {
-                throw new IOException(e.getMessage(), e);
-            }
-        };
-        try (CopiedBody body = new CopiedBody(live.length(), _ -> {}, reading)) {
-            return writer.rewrite(body, live.whole(owners), live::move) instanceof MutationAnswer.Done ? 1 : 0;
-        }
+            throws IOException, ReadUnavailableException, MetaUnavailableException, WriteUnavailableException, InterruptedException {
+        ByteBuffer bytes = read(live.blob(), List.of(live)).values().iterator().next();
+        return writer.rewrite(BodySource.of(bytes), live.whole(owners), live::move) instanceof MutationAnswer.Done ? 1 : 0;
     }
 
     @Override

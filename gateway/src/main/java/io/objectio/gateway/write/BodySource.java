@@ -46,4 +46,14 @@ public interface BodySource {
             return target.position();
         }
     }
+
+    /** What remains in the buffer, which is used up. */
+    static BodySource of(ByteBuffer left) {
+        return target -> {
+            int taken = Math.min(target.remaining(), left.remaining());
+            target.put(left.slice(left.position(), taken));
+            left.position(left.position() + taken);
+            return taken == 0 ? -1 : taken;
+        };
+    }
 }

@@ -121,6 +121,10 @@ public final class PgChooser {
         return classes;
     }
 
+    static boolean anyLacksOneAtMost(ClusterMap map, DiskHealth health) {
+        return judged(map.pgs(), map, health, _ -> true).subList(0, SILENT).stream().anyMatch(choices -> !choices.isEmpty());
+    }
+
     /** The blob of a choice is durable or given up. */
     public void done(PgId pg) { counter(pg).decrementAndGet(); }
 

@@ -11,7 +11,6 @@ import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.WrittenBody;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,9 +90,10 @@ final class SmallWrites {
             for (StripedObjectWriter.Small object : objects) {
                 int length = object.bytes().remaining();
                 if (shared.full(length, object.commit())) {
-                    committed += write(shared, members);
-                    shared = new SharedBlob(parts);
+                    List<SharedBlob.Member> full = List.copyOf(members);
                     members.clear();
+                    committed += write(shared, full);
+                    shared = new SharedBlob(parts);
                 }
                 Stripe bytes = take(length);
                 bytes.plain(length).put(object.bytes().duplicate());
@@ -106,7 +106,7 @@ final class SmallWrites {
         return committed;
     }
 
-    private static int write(SharedBlob shared, List<SharedBlob.Member> members) throws InterruptedException {
+    private static int write(SharedBlob shared, List<SharedBlob.Member> members) throws WriteUnavailableException, InterruptedException {
         if (members.isEmpty()) {
             return 0;
         }
@@ -115,11 +115,11 @@ final class SmallWrites {
         for (SharedBlob.Member member : members) {
             try {
                 if (member.answer() instanceof MutationAnswer.Refused refused) {
-                    log.info("not rewritten cause=\"{}\"", refused.message());
+                    log.debug("not rewritten cause=\"{}\"", refused.message());
                 } else {
                     committed++;
                 }
-            } catch (WriteUnavailableException | MetaUnavailableException e) {
+            } catch (MetaUnavailableException e) {
                 log.info("not rewritten cause=\"{}\"", e.getMessage());
             }
         }
@@ -203,14 +203,8 @@ final class SmallWrites {
 
     private MutationAnswer alone(Turn turn, Upload upload, Stripe bytes)
             throws IOException, WriteUnavailableException, MetaUnavailableException, InterruptedException {
-        ByteBuffer left = bytes.plain((int) upload.length());
         try {
-            return ObjectWrite.run(parts, upload, target -> {
-                int taken = Math.min(target.remaining(), left.remaining());
-                target.put(left.slice(left.position(), taken));
-                left.position(left.position() + taken);
-                return taken == 0 ? -1 : taken;
-            }, turn);
+            return ObjectWrite.run(parts, upload, BodySource.of(bytes.plain((int) upload.length())), turn);
         } finally {
             turn.run();
             bytes.release();

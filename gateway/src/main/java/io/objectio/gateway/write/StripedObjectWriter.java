@@ -124,6 +124,11 @@ public final class StripedObjectWriter implements ObjectWriter, AutoCloseable {
         return ObjectWrite.run(parts, new Upload(whole, commit), body, () -> {});
     }
 
+    /** Would a blob that is written now lack one of its own disks at most? What can wait is not written otherwise, as it may be crowded on few hosts. */
+    public boolean writesWell() {
+        return PgChooser.anyLacksOneAtMost(parts.meta().map(), parts.osds());
+    }
+
     /** Longer ones have blobs of their own. */
     public static final int MAX_SMALL_BYTES = 64 << 10;
 

@@ -65,9 +65,12 @@ public final class MemoryMeta implements MetaClient {
     private MutationAnswer each(WrittenBlob blob, List<Mutation.OfBody> owners, Duration deadline) throws MetaUnavailableException {
         List<MutationAnswer> each = new ArrayList<>();
         for (Mutation.OfBody owner : owners) {
-            MutationAnswer answer = submit(owner instanceof Mutation.CommitObject object
-                    ? object.with(new WrittenBody(object.body().instance(), object.body().extents(), List.of(blob)))
-                    : owner, deadline);
+            MutationAnswer answer = submit(switch (owner) {
+                case Mutation.CommitObject object ->
+                    object.with(new WrittenBody(object.body().instance(), object.body().extents(), List.of(blob)));
+                case Mutation.MoveExtent move -> move.with(new WrittenBody(move.to().instance(), move.to().extents(), List.of(blob)));
+                default -> owner;
+            }, deadline);
             if (answer instanceof MutationAnswer.ShardsMissing) {
                 return answer;
             }

@@ -230,4 +230,13 @@ class PgChooserTest {
         health.slowToWrite.addAll(ofHostAmongThree(1));
         assertThat(choose(hosts(3)).standIns()).isEmpty();
     }
+
+    @Test
+    void whatCanWaitIsNotWrittenWithoutOneOfThreeHosts() {
+        List<DiskId> host = List.copyOf(ofHostAmongThree(1));
+        health.suspect(host.getFirst(), "test");
+        assertThat(PgChooser.anyLacksOneAtMost(hosts(3), health)).isTrue();
+        host.forEach(disk -> health.suspect(disk, "test"));
+        assertThat(PgChooser.anyLacksOneAtMost(hosts(3), health)).isFalse();
+    }
 }
