@@ -49,6 +49,13 @@ record BlobRecord(long length, int plainCrc, CrcList shardCrcs, long liveBytes, 
         return new BlobRecord(length, plainCrc, shardCrcs, bytes, Life.LIVE, same ? since : when, sparse ? SPARSE : 0, newOwner, owners);
     }
 
+    /** All its owners have come, and some may have been refused. */
+    BlobRecord complete(Instant when) {
+        return life != Life.LIVE || isSparse() || 2 * liveBytes >= length
+                ? this
+                : new BlobRecord(length, plainCrc, shardCrcs, liveBytes, life, when, SPARSE, owner, owners);
+    }
+
     boolean isSparse() { return life == Life.LIVE && mark == SPARSE; }
 
     BlobRecord withOwners(int count) { return new BlobRecord(length, plainCrc, shardCrcs, liveBytes, life, since, mark, owner, count); }

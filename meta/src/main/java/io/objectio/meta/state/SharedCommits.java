@@ -1,5 +1,8 @@
 package io.objectio.meta.state;
 
+import io.objectio.common.id.BlobId;
+import io.objectio.common.id.PgId;
+import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowBatch;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.Mutation.CommitShared;
@@ -35,11 +38,15 @@ final class SharedCommits {
     static MutationAnswer commit(Step step, CommitShared command, Single single) throws Refusal {
         BlobCatalog.create(step, List.of(command.blob()));
         MutationAnswer.Each each = each(step, command.owners(), single);
-        boolean owned = BlobCatalog.find(step.rows(), command.blob().pg(), command.blob().blob())
-                .filter(record -> record.life() == BlobRecord.Life.LIVE).isPresent();
-        if (!owned) {
-            // Nobody names it: it has no row then, and its writer gives it up. What was answered as done was done before.
-            throw new Refusal(each);
+        PgId pg = command.blob().pg();
+        BlobId blob = command.blob().blob();
+        // Where nobody names it, it has no row, and its writer gives it up. What was answered as done was done before.
+        BlobRecord owned = BlobCatalog.find(step.rows(), pg, blob).filter(record -> record.life() == BlobRecord.Life.LIVE)
+                .orElseThrow(() -> new Refusal(each));
+        BlobRecord complete = owned.complete(step.time());
+        if (complete.isSparse() != owned.isSparse()) {
+            step.rows().put(Family.BLOBS, Keys.blob(pg, blob), complete.toBytes());
+            SparseCatalog.follow(step.rows(), pg, blob, owned, complete);
         }
         return each;
     }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Blobs of which less than half is live, as owners left: what is live in them is to be written anew, so that the rest can go.
+ * Blobs of which less than half is live, as owners left or were refused: what is live in them is to be written anew, so that the rest can go.
  *
  * <p>A row among the tasks, {@code group | 86 | since in ms 8 | PG 8 | blob 16}, is there exactly while the blob's own row says so: both change in one
  * batch.

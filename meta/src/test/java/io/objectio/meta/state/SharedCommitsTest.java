@@ -125,4 +125,13 @@ class SharedCommitsTest {
         driver.finishTasks();
         assertThat(garbage()).hasSize(keys.length + many.length);
     }
+
+    @Test
+    void aBlobOfWhichMostAreRefusedIsRewritten() {
+        each(shared(blob(driver.nextBlob(), 20), ABSENT, "a", "a"));
+        WrittenBlob blob = blob(driver.nextBlob(), 30);
+        each(shared(blob, ABSENT, "a", "b", "a"));
+        assertThat(driver.<List<MetaResponse.SparseBlob>>reading(reader -> reader.sparse(driver.now().plusSeconds(1), 0, 10)))
+                .extracting(sparse -> sparse.row().blob()).containsExactly(blob.blob());
+    }
 }
