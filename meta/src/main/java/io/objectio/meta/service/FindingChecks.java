@@ -63,15 +63,17 @@ final class FindingChecks {
     void failed(ClusterMap map, List<CheckedBlob> blobs, String cause, long now) {
         int resting = 0;
         for (CheckedBlob blob : blobs) {
-            if (hints.mayRetry(blob)) {
+            // The rebuild of a FAILED disk must not wait for more reads of it.
+            if (hints.mayRetry(blob) && !blob.shards().stream().allMatch(shard -> open.isOnFailedDisk(map, shard))) {
                 again(map, blob.shards());
             } else {
+                hints.forgetTries(blob);
                 blob.shards().forEach(shard -> open.rest(shard, cause, now));
                 resting++;
             }
         }
         if (resting > 0) {
-            log.warn("findings rest and are tried again later blobs={} tries={} cause=\"{}\"", resting, RepairHints.MAX_TRIES, cause);
+            log.warn("findings rest and are tried again later blobs={} cause=\"{}\"", resting, cause);
         }
     }
 }

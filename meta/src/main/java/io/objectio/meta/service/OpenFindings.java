@@ -81,7 +81,7 @@ final class OpenFindings {
         List<ShardId> woken = new ArrayList<>();
         for (ShardId shard : List.copyOf(resting)) {
             DiskId disk = Objects.requireNonNull(open.get(shard)).disk();
-            if (map.disk(disk).filter(row -> row.state() != DiskState.FAILED).isEmpty()) {
+            if (isOnFailedDisk(map, shard)) {
                 settle(shard);
             } else if (woken.size() < MAX_WOKEN && (map.there(disk) || (hasLeft(map, shard, disk) && triedWithoutDisk.add(shard)))) {
                 resting.remove(shard);
@@ -90,6 +90,12 @@ final class OpenFindings {
         }
         awake.addAll(woken);
         return woken;
+    }
+
+    /** Or on one that has no row any more. */
+    boolean isOnFailedDisk(ClusterMap map, ShardId shard) {
+        Finding finding = open.get(shard);
+        return finding != null && map.disk(finding.disk()).filter(row -> row.state() != DiskState.FAILED).isEmpty();
     }
 
     private static boolean hasLeft(ClusterMap map, ShardId shard, DiskId disk) {

@@ -97,10 +97,7 @@ final class RepairDesk {
         request.ended().forEach(ended -> end(reader, ended, request.worker(), now));
         List<Long> unknown = request.held().stream().filter(lease -> !leases.renew(lease, request.worker(), now)).toList();
         leases.forgotten(request.worker(), request.held()).forEach(lease -> takeBack(reader, lease));
-        leases.expire(now).forEach(lease -> {
-            log.warn("repair lease ran out, its worker is silent worker={} subject={}", lease.worker(), lease.subject());
-            takeBack(reader, lease);
-        });
+        expire(reader);
         RepairSettings settings = reader.repairSettings();
         rates.limitIs(settings.bytesPerSecond());
         keepPasses(settings, now);
@@ -115,6 +112,14 @@ final class RepairDesk {
                 : grant(reader, map, settings, request.worker(), Math.clamp(request.want(), 0, MAX_TASKS), now);
         return new MetaResponse.RepairLeased(map.epoch(), tasks, unknown,
                 new MetaResponse.RepairLimits(settings.paused(), share(settings.bytesPerSecond(), request.worker())));
+    }
+
+    /** Takes back what silent workers have; also where no other asks for work. */
+    synchronized void expire(MetaReader reader) {
+        leases.expire(ticker.nanos()).forEach(lease -> {
+            log.warn("repair lease ran out, its worker is silent worker={} subject={}", lease.worker(), lease.subject());
+            takeBack(reader, lease);
+        });
     }
 
     /** An operator's limit is for all workers together: each that has work gets the same part of it. */
@@ -281,6 +286,7 @@ final class RepairDesk {
         while (tasks.size() < want && !asked.isEmpty()) {
             tasks.add(checkTask(asked.remove(), worker, RepairTask.Check.ASKED, now));
         }
+        Set<RepairOrder.Candidate> leftOver = RepairOrder.leftOver(candidates);
         for (RepairOrder.Candidate candidate : candidates) {
             if (tasks.size() >= want) {
                 return tasks;
@@ -289,9 +295,8 @@ final class RepairDesk {
             if (hints.size() > 0 && candidate.spares() >= 1) {
                 tasks.add(ofFindings(reader, map, worker, now));
             }
-            RepairLeases.Subject subject = new RepairLeases.Subject.Group(candidate.work());
-            if (tasks.size() < want && !candidate.lacksDisk() && leases.free(subject, now)) {
-                tasks.add(task(leases.grant(subject, worker, now).id(), candidate));
+            if (tasks.size() < want && !leftOver.contains(candidate)) {
+                ofGroup(candidate, worker, now).ifPresent(tasks::add);
             }
         }
         while (tasks.size() < want && hints.size() > 0) {
@@ -302,7 +307,19 @@ final class RepairDesk {
                 ofPass(reader, map, pass, now).ifPresent(slice -> tasks.add(checkTask(slice, worker, RepairTask.Check.OF_PASS, now)));
             }
         }
+        for (RepairOrder.Candidate candidate : leftOver) {
+            if (tasks.size() < want) {
+                ofGroup(candidate, worker, now).ifPresent(tasks::add);
+            }
+        }
         return tasks;
+    }
+
+    private Optional<RepairTask> ofGroup(RepairOrder.Candidate candidate, NodeId worker, long now) {
+        RepairLeases.Subject subject = new RepairLeases.Subject.Group(candidate.work());
+        return !candidate.lacksDisk() && leases.free(subject, now)
+                ? Optional.of(task(leases.grant(subject, worker, now).id(), candidate))
+                : Optional.empty();
     }
 
     private RepairTask ofFindings(MetaReader reader, ClusterMap map, NodeId worker, long now) {

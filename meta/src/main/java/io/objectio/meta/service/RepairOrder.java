@@ -6,7 +6,10 @@ import io.objectio.common.id.PgId;
 import io.objectio.meta.state.GroupLoss;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,9 +23,12 @@ import java.util.stream.Collectors;
  * blobs with exceptions that lack n     Exceptions(group, n), for each n that occurs; n = 0: shards that are elsewhere and may go home
  * </pre>
  *
- * <p>Fewest spares first, whatever came first (R22); then what somebody owns before what nobody does; then who waits longest; then by group.
+ * <p>Fewest spares first, whatever came first (R22); then what somebody owns before what nobody does; then who waits longest; then by group. A group has one lease, so a move that only
+ * its blobs with exceptions make so urgent comes after those: it does nothing for the ones that it has passed.
  */
 final class RepairOrder {
+    private static final int SEARCHES_AHEAD = 2;
+
     /** What a candidate is; equal as long as it is the same work. */
     sealed interface Work {
         PgId pg();
@@ -46,12 +52,16 @@ final class RepairOrder {
     static List<Candidate> candidates(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, Predicate<PgRow> unfinished,
             Function<Work, Long> firstSeen) {
         List<Candidate> found = new ArrayList<>();
+        Set<Work> urgentByExceptions = new HashSet<>();
         for (PgRow group : map.pgs()) {
             List<GroupLoss> lacking = losses.apply(group);
             int m = group.scheme().m();
             if (moving(group) && unfinished.test(group)) {
                 found.add(new Candidate(new Work.Move(group.id()), m - worst(lacking, m),
                         lacking.stream().filter(loss -> loss.gone() > 0).mapToLong(GroupLoss::pairs).sum(), false));
+                if (worst(lacking, m) > worst(lacking.stream().filter(loss -> !loss.exceptions()).toList(), m)) {
+                    urgentByExceptions.add(new Work.Move(group.id()));
+                }
             }
             lacking.stream().filter(GroupLoss::exceptions).collect(Collectors.groupingBy(GroupLoss::gone)).forEach(
                     (gone, alike) -> found.add(new Candidate(new Work.Exceptions(group.id(), gone), m - gone,
@@ -59,8 +69,15 @@ final class RepairOrder {
                             gone <= m && alike.stream().noneMatch(GroupLoss::placeable))));
         }
         found.sort(Comparator.comparingInt(Candidate::spares).thenComparing(candidate -> !candidate.owned())
+                .thenComparing(candidate -> urgentByExceptions.contains(candidate.work()))
                 .thenComparingLong(candidate -> firstSeen.apply(candidate.work())).thenComparing(candidate -> candidate.work().pg()));
         return found;
+    }
+
+    /** Of blobs that are lost by their rows, all candidates but the first few. Each search may take long and seldom finds anything, so they get only tasks that are left over. */
+    static Set<Candidate> leftOver(List<Candidate> candidates) {
+        return candidates.stream().filter(candidate -> candidate.spares() < 0 && candidate.work() instanceof Work.Exceptions)
+                .skip(SEARCHES_AHEAD).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** A few blobs that are lost by their rows are a candidate of their own, and make the move of millions of others no more urgent. */

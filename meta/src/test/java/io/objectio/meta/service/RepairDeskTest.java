@@ -4,24 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
+import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.ShardId;
-import io.objectio.common.time.Ticker;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.meta.state.StateDriver;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
+import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class RepairDeskTest {
     private final StateDriver driver = new StateDriver();
     private long term = 1;
+    private final AtomicLong nanos = new AtomicLong();
     private final RepairDesk desk = new RepairDesk(() -> term, command -> CompletableFuture.completedFuture(driver.lead(command)),
-            Runnable::run, new StateCache(), Ticker.system());
+            Runnable::run, new StateCache(), nanos::get);
 
     @Test
     void whoWaitsForALeasedCheckIsToldOfANewLeader() {
@@ -52,5 +55,40 @@ class RepairDeskTest {
 
         assertThat(driver.reading(reader -> desk.lease(reader, request)).tasks()).singleElement()
                 .isInstanceOfSatisfying(RepairTask.Check.class, check -> assertThat(check.blobs()).hasSize(2));
+    }
+
+    private List<RepairTask> lease() {
+        var figures = new RepairReport.Figures(1, 0, 0, 0, 0, 0, 0, List.of(), "", RepairReport.Brakes.NONE);
+        var request = new MetaRequest.LeaseRepair(new NodeId("repair1"), figures, List.of(), List.of(), 1);
+        return driver.reading(reader -> desk.lease(reader, request)).tasks();
+    }
+
+    private void leaseAFinding() {
+        BlobId blob = driver.nextBlob();
+        driver.put(driver.createBucket("photos"), "k", "etag", driver.body(StateDriver.blob(blob, 100)));
+        desk.findings(driver.reading(MetaReader::map),
+                List.of(new Finding(new ShardId(StateDriver.PG, blob, 0), StateDriver.disk(1), Finding.Kind.CORRUPT)));
+        assertThat(lease()).hasSize(1);
+    }
+
+    @Test
+    void leasesOfTheOnlyWorkerRunOut() {
+        leaseAFinding();
+        assertThat(desk.repairing(StateDriver.PG)).isTrue();
+        nanos.addAndGet(RepairLeases.LEASE.toNanos() + 1);
+
+        assertThat(driver.<Boolean>reading(reader -> {
+            desk.expire(reader);
+            return desk.repairing(StateDriver.PG);
+        })).isFalse();
+    }
+
+    @Test
+    void aFindingIsNotTriedAgainOnceItsDiskHasFailed() {
+        leaseAFinding();
+        assertThat(lease()).as("the worker has forgotten it").hasSize(1);
+        driver.submit(new Mutation.FailDisk(StateDriver.disk(1), Incarnation.of(1, 1)));
+
+        assertThat(lease()).isEmpty();
     }
 }

@@ -107,7 +107,8 @@ class RepairOrderTest {
 
             assertThat(order.stream().map(Candidate::spares).toList()).isSorted();
             for (int i = 1; i < order.size(); i++) {
-                if (order.get(i).spares() == order.get(i - 1).spares() && order.get(i).owned() == order.get(i - 1).owned()) {
+                if (order.get(i).spares() == order.get(i - 1).spares()
+                        && order.get(i).work().getClass() == order.get(i - 1).work().getClass()) {
                     assertThat(seen.getOrDefault(order.get(i - 1).work(), 0L))
                             .isLessThanOrEqualTo(seen.getOrDefault(order.get(i).work(), 0L));
                 }
@@ -131,5 +132,25 @@ class RepairOrderTest {
 
         assertThat(work(candidates(groups, Map.of(new Work.Move(pg(1)), 20L, new Work.Move(pg(2)), 10L))))
                 .containsExactly(new Work.Move(pg(2)), new Work.Move(pg(1)));
+    }
+
+    @Test
+    @DisplayName("R22: a blob that can lose no more does not wait for the end of its group's move")
+    void exceptionsComeBeforeTheMoveThatTheyMakeUrgent() {
+        Map<PgRow, List<GroupLoss>> groups = Map.of(group(1, true), List.of(loss(1, 0, 0, 1000, 0), loss(2, 2, 0, 1, 0)));
+
+        assertThat(work(candidates(groups, Map.of(new Work.Exceptions(pg(1), 2), 5L)))).containsExactly(new Work.Exceptions(pg(1), 2),
+                new Work.Move(pg(1)));
+    }
+
+    @Test
+    @DisplayName("R22: searches for lost blobs leave tasks to those that can be saved")
+    void fewSearchesComeFirst() {
+        List<GroupLoss> lost = List.of(loss(3, 1, 0, 10, 0));
+        Map<PgRow, List<GroupLoss>> groups = Map.of(group(1, false), lost, group(2, false), lost, group(3, false), lost, group(4, true),
+                List.of(loss(3, 0, 0, 10, 0)), group(5, false), List.of(loss(2, 1, 0, 10, 0)));
+
+        assertThat(RepairOrder.leftOver(candidates(groups, Map.of()))).extracting(Candidate::work)
+                .containsExactly(new Work.Exceptions(pg(3), 3));
     }
 }
