@@ -49,8 +49,9 @@ final class MetaMetrics {
                 (reader, map) -> reader.spread(map).exposedObjects());
         ofRows(metrics, service, "objectio_repair_paused", "Whether an operator has paused repair (1) or not (0)",
                 (reader, _) -> reader.repairSettings().paused() ? 1 : 0);
-        ofRows(metrics, service, "objectio_removal_stopped", "Whether deleted objects keep their space until gc resume (1) or not (0)",
-                (reader, _) -> reader.removalStopped().isPresent() ? 1 : 0);
+        metrics.gauge("objectio_removal_stopped",
+                "Whether deleted objects keep their space until gc resume or a right clock (1) or not (0)",
+                sample -> service.get().ifPresent(now -> sample.is(now.removalStands() ? 1 : 0)));
     }
 
     private static void ofRows(MetricsRegistry metrics, Supplier<Optional<MetaService>> service, String name, String help,

@@ -137,6 +137,13 @@ public final class MetaNode implements AutoCloseable {
                 .filter(service -> service.whenInitialised().isDone()));
         metrics.gauge("objectio_metadata_leading", "Whether this metadata node leads, with a majority behind it (1), or not (0)",
                 sample -> sample.is(node.get().filter(MetaNode::leading).isPresent() ? 1 : 0));
+        metrics.gauge("objectio_metadata_members",
+                "Members of the metadata group that answer and write, and the others; from the leader alone",
+                sample -> node.get().filter(MetaNode::leading).ifPresent(leader -> {
+                    int healthy = leader.healthyMembers().size();
+                    sample.is(healthy, "healthy");
+                    sample.is(leader.groupSize() - healthy, "unhealthy");
+                }), "state");
         metrics.gauge("objectio_metadata_damaged", "Whether the scrub has found a damaged file of this metadata node (1) or not (0)",
                 sample -> node.get().flatMap(found -> found.running)
                         .ifPresent(now -> sample.is(now.member().damage().isPresent() ? 1 : 0)));

@@ -205,7 +205,7 @@ final class AdminService implements AutoCloseable {
         return new AdminResponse.ClusterStatus(map.cluster().toString(), osds(map), disks(reader, map), groupReport.own(), map.pgs().size(),
                 (int) writable,
                 (int) degraded, counts.buckets(), counts.objects(), counts.bytes(), counts.missing(), counts.lost(),
-                reader.repairSettings().paused(), reader.removalStopped().or(metaLog::clocksDiffer),
+                reader.repairSettings().paused(), removalAdmin.standsStill(reader, Duration.ZERO),
                 noRepairManager(),
                 RebalancePlanner.crowdedGroups(map, reader.slotBytes(map)), reader.spread(map).exposedObjects(),
                 heartbeats.reportsNow(ticker.nanos()).stream().filter(DiskReport::knowsItsSpace)
@@ -214,6 +214,8 @@ final class AdminService implements AutoCloseable {
                         heartbeats.ledForATimeout(ticker.nanos()) && TopologyAdmin.gateways(reader).isEmpty(), wrongBlobs,
                         orphans.alarm()));
     }
+
+    RemovalAdmin removal() { return removalAdmin; }
 
     private boolean noRepairManager() { return heartbeats.ledForATimeout(ticker.nanos()) && desk.workers() == 0; }
 

@@ -83,9 +83,6 @@ final class MetaLog {
     /** Why it may not be done yet, for people. */
     Optional<String> waits(Duration age) { return clock.waits(age); }
 
-    /** That this node's clock is far off the other members', for people. */
-    Optional<String> clocksDiffer() { return clock.difference(); }
-
     /** Of the median of the members'. */
     Duration clockAhead() { return clock.ahead(); }
 

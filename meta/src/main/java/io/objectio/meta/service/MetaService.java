@@ -178,6 +178,11 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         return metaLog.clockAhead();
     }
 
+    /** Do deleted objects keep their space until somebody acts? By this node's rows and clock. */
+    public boolean removalStands() {
+        return read((reader, _) -> admin.removal().standsStill(reader, Duration.ZERO).isPresent());
+    }
+
     /** As it is applied here; empty before the cluster is made. */
     public Optional<ClusterMap> map() {
         try (MetaReader reader = metaLog.read()) {
@@ -237,8 +242,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                 read(reader -> reader.answer(request));
             case MetaRequest.CompareInventory _,MetaRequest.ListRepairBlobs _,MetaRequest.GetRepairBlobs _,MetaRequest.GetCondemned _ ->
                 walks.view(reader -> reader.answer(request)).exceptionally(failure -> MetaLog.failure(failure, false));
-            case MetaRequest.ListSparse(var skip, var limit) -> read(reader -> new MetaResponse.SparseBlobs(
-                    reader.sparse(metaLog.now().minus(config.removal().window()), skip, Math.clamp(limit, 1, MAX_SPARSE))));
+            case MetaRequest.ListSparse(var skip, var limit) ->
+                read(reader -> admin.removal().sparse(reader, skip, Math.clamp(limit, 1, MAX_SPARSE)));
             case MetaRequest.OfGroup asked -> group.answer(asked);
             case MetaRequest.LeaseRepair lease -> read(reader -> desk.lease(reader, lease));
             case MetaRequest.ReportFindings(var findings) ->
@@ -354,6 +359,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
             desk.reign();
             try (MetaReader reader = metaLog.read()) {
                 if (reader.initialised()) {
+                    desk.expire(reader);
                     orphans.tick(!closed && metaLog.member().status().ready(), cache.map(reader), ticker.nanos());
                 }
             }

@@ -12,6 +12,7 @@ import io.objectio.protocol.rpc.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,16 +51,32 @@ final class RemovalAdmin {
     }
 
     private Message status() {
-        boolean pressed = RemovalWork.shortOfSpace(heartbeats.reportsNow(ticker.nanos())).isPresent();
+        boolean pressed = pressed();
         return reads.view(reader -> status(reader, pressed)).join();
+    }
+
+    private boolean pressed() { return RemovalWork.shortOfSpace(heartbeats.reportsNow(ticker.nanos())).isPresent(); }
+
+    private Duration window(boolean pressed) { return pressed ? config.underPressure() : config.window(); }
+
+    /** Why nothing of that age is removed, for people. With zero: only what does not pass by waiting. */
+    Optional<String> standsStill(MetaReader reader, Duration age) {
+        return reader.removalStopped().or(() -> metaLog.waits(age)).or(() -> ahead(reader.time(), metaLog.now()));
+    }
+
+    /** What gateways are to write anew; nothing while the old blobs would stay, as that only takes space. */
+    MetaResponse.SparseBlobs sparse(MetaReader reader, int skip, int limit) {
+        return new MetaResponse.SparseBlobs(standsStill(reader, Duration.ZERO).isPresent()
+                ? List.of()
+                : reader.sparse(metaLog.now().minus(window(pressed())), skip, limit));
     }
 
     private AdminResponse.GcStatus status(MetaReader reader, boolean pressed) {
         Optional<Long> oldest = reader.garbage(Instant.EPOCH, 1).stream().findFirst()
                 .map(blob -> millisSince(blob.since()));
-        Duration window = pressed ? config.underPressure() : config.window();
+        Duration window = window(pressed);
         return new AdminResponse.GcStatus(
-                reader.removalStopped().or(() -> metaLog.waits(window)).or(() -> ahead(reader.time(), metaLog.now())), window.toMillis(),
+                standsStill(reader, window), window.toMillis(),
                 pressed,
                 reader.counts().garbage(), oldest, orphans.alarm(),
                 reader.openUploads(UPLOAD_ROWS).map(open -> new AdminResponse.UnfinishedUploads(open.count(), open.more(),
