@@ -6,6 +6,8 @@ import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.scrub.ScrubWatch;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +24,7 @@ public final class OsdMetrics implements ScrubWatch {
     private final CounterMetric blobs;
     private final Map<DiskId, DiskState> shown = new ConcurrentHashMap<>();
     private final Map<Path, DiskState> unopened = new ConcurrentHashMap<>();
+    private final Map<Path, Instant> lastPasses = new ConcurrentHashMap<>();
 
     /** Once for each registry. */
     public OsdMetrics(MetricsRegistry metrics) {
@@ -31,6 +34,10 @@ public final class OsdMetrics implements ScrubWatch {
         this.scrubbedBytes = metrics.counter("objectio_osd_scrub_bytes_total", "Bytes of shards read by scrubs");
         this.damaged = metrics.counter("objectio_osd_scrub_damaged_total", "Shards that scrubs found damaged");
         this.blobs = metrics.counter("objectio_osd_scrub_blobs_total", "Whole blobs that scrubs compared with their commits", "outcome");
+        metrics.gauge("objectio_osd_scrub_ended_seconds", "When the last whole scrub of a disk ended, or it was made; seconds since 1970",
+                sample -> lastPasses.forEach((path, ended) -> sample.is((double) ended.getEpochSecond(), path.toString())), "path");
+        // With zeros, so that the first is a change of something that was there.
+        List.of("suspect", "failed", "away").forEach(after -> transitions.add(0, "healthy", after));
         blobs.add(0, "wrong");
         scrubbedShards.add(0);
         scrubbedBytes.add(0);
@@ -62,4 +69,10 @@ public final class OsdMetrics implements ScrubWatch {
 
     @Override
     public void blobChecked(boolean wrong) { blobs.increment(wrong ? "wrong" : "good"); }
+
+    @Override
+    public void lastPass(Path disk, Instant ended) { lastPasses.put(disk, ended); }
+
+    @Override
+    public void closed(Path disk) { lastPasses.remove(disk); }
 }

@@ -162,6 +162,6 @@ public record ScrubView(List<DiskScrub> disks, Instant now) implements View {
         if (sum(ScrubStatus::blobsWrong) > 0) {
             return ExitCode.DATA_AT_RISK;
         }
-        return disks.stream().anyMatch(ScrubView::unable) ? ExitCode.NOT_HEALTHY : ExitCode.OK;
+        return waiting() > 0 || disks.stream().anyMatch(ScrubView::unable) ? ExitCode.NOT_HEALTHY : ExitCode.OK;
     }
 }

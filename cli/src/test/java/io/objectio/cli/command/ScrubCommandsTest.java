@@ -71,7 +71,7 @@ class ScrubCommandsTest {
     void foretellsNoEndOfAScrubThatWaitsForItsDisk() {
         console.store.answer(new ControlScrubs(ScrubOrder.STATUS, Optional.empty(), Optional.empty()),
                 new ScrubsAre(List.of(some().disks().get(1))));
-        assertThat(console.ask("scrub", "status", "-o", "json")).isZero();
+        assertThat(console.ask("scrub", "status", "-o", "json")).as("cron hears of it").isEqualTo(8);
         assertThat(console.out).contains("\"waiting\" : 1", "\"eta_seconds\" : null");
     }
 

@@ -59,8 +59,11 @@ class HealsByItselfIT {
                     "objectio_blobs{missing=\"unrepairable\"} 0", "objectio_repair_paused 0", "objectio_removal_stopped 0");
             assertThat(metrics).as("the lost disk still shows").contains("objectio_disks{osd=\"osd2\",state=\"away\"} 1",
                     "objectio_disks{osd=\"osd2\",state=\"healthy\"} 1", "objectio_disks{osd=\"osd1\",state=\"away\"} 0");
-            assertThat(metrics.lines().filter(line -> line.startsWith("objectio_osd_disk_transitions_total") && line.contains("\"away\"")))
+            assertThat(metrics.lines().filter(
+                    line -> line.startsWith("objectio_osd_disk_transitions_total") && line.contains("\"away\"") && !line.endsWith(" 0.0")))
                     .as("one loss is counted once").singleElement().asString().contains("after=\"away\"").endsWith("} 1.0");
+            assertThat(metrics).contains("objectio_metadata_members{state=\"healthy\"} ",
+                    "objectio_osd_scrub_ended_seconds{path=\"" + data.resolve("disk1") + "\"} ");
             assertThat(store.text()).contains("(fault switches are on)");
             readAfterTwoMore(data, store, client, objects, 5, 8);
         }

@@ -111,6 +111,7 @@ final class DiskScrub {
             if (!loaded) {
                 return;
             }
+            around.watch().lastPass(store.identity().path(), state.ended().orElse(store.identity().created()));
             since = lookedAt;
             lookedAt = now;
         }

@@ -45,6 +45,7 @@ public final class Scrubs implements ScrubControl, AutoCloseable {
             scrubs.forEach((disk, scrub) -> {
                 if (!disks.open().contains(scrub.store()) && scrubs.remove(disk, scrub)) {
                     CompletableFuture<Void> _ = scrub.close();
+                    around.watch().closed(scrub.store().identity().path());
                 }
             });
         }
@@ -77,6 +78,7 @@ public final class Scrubs implements ScrubControl, AutoCloseable {
             }
             if (known != null) {
                 CompletableFuture<Void> _ = known.close();
+                around.watch().closed(known.store().identity().path());
             }
             DiskScrub scrub = new DiskScrub(store, around);
             CompletableFuture<Void> _ = scrub.load();

@@ -35,6 +35,7 @@ import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -100,6 +101,12 @@ abstract class ScrubFixture {
 
                     @Override
                     public void blobChecked(boolean bad) {}
+
+                    @Override
+                    public void lastPass(Path disk, Instant ended) {}
+
+                    @Override
+                    public void closed(Path disk) {}
                 }, time, time, time);
     }
 
