@@ -286,7 +286,7 @@ final class RepairDesk {
         while (tasks.size() < want && !asked.isEmpty()) {
             tasks.add(checkTask(asked.remove(), worker, RepairTask.Check.ASKED, now));
         }
-        Set<RepairOrder.Candidate> leftOver = RepairOrder.leftOver(candidates);
+        Set<RepairOrder.Candidate> leftOver = RepairOrder.leftOver(map, candidates, candidate -> whyItWaits(candidate, now).isPresent());
         for (RepairOrder.Candidate candidate : candidates) {
             if (tasks.size() >= want) {
                 return tasks;

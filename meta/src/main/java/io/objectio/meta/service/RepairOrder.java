@@ -74,10 +74,15 @@ final class RepairOrder {
         return found;
     }
 
-    /** Of blobs that are lost by their rows, all candidates but the first few. Each search may take long and seldom finds anything, so they get only tasks that are left over. */
-    static Set<Candidate> leftOver(List<Candidate> candidates) {
+    /**
+     * Searches for blobs that are lost by their rows, but for the first few that do not rest. Each may take long and seldom finds anything, so they get only tasks that
+     * are left over. Not where a slot waits for its new disk: there that task also rebuilds the blobs that can be read.
+     */
+    static Set<Candidate> leftOver(ClusterMap map, List<Candidate> candidates, Predicate<Candidate> rests) {
         return candidates.stream().filter(candidate -> candidate.spares() < 0 && candidate.work() instanceof Work.Exceptions)
-                .skip(SEARCHES_AHEAD).collect(Collectors.toCollection(LinkedHashSet::new));
+                .filter(candidate -> map.pg(candidate.work().pg()).stream().flatMap(group -> group.slots().stream())
+                        .noneMatch(slot -> slot.moving() && !map.there(slot.current())))
+                .filter(rests.negate()).skip(SEARCHES_AHEAD).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** A few blobs that are lost by their rows are a candidate of their own, and make the move of millions of others no more urgent. */

@@ -48,7 +48,7 @@ final class UploadParts {
                 .filter(anew -> newest.values().stream().anyMatch(part -> part.written().isBefore(anew.minus(AT_ONCE)))).isPresent();
     }
 
-    /** False if the known ones may be of a later upload, or older ones of this one, whose first parts were sent again. */
+    /** False if the known ones may be of another upload, or older ones of this one, whose first parts were sent again. */
     private static boolean addLast(TreeMap<Integer, Found> parts, TreeMap<Integer, Found> known, Instant from) {
         int forgotten = parts.size();
         for (Found next = known.get(forgotten + 1); next != null; next = known.get(parts.size() + 1)) {
@@ -60,7 +60,6 @@ final class UploadParts {
             }
             parts.put(next.parts(), next);
         }
-        return parts.size() == forgotten
-                || known.headMap(forgotten, true).values().stream().allMatch(part -> part.written().isBefore(from));
+        return parts.size() == forgotten || known.firstKey() > forgotten;
     }
 }

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the manifests of single blobs make up together. */
 class ForgottenObjectsTest {
@@ -109,18 +111,25 @@ class ForgottenObjectsTest {
     void anUploadIsNotCutShortWhereItsLastPartHasARow() {
         blob(1, owner("up", 1, 1, 0, 0, 100, 60_000, 100));
         objects.addKnown(onDisks(2, 6), owner("up", 2, 2, 0, 0, 10, 59_990, 10));
-        objects.addKnown(onDisks(5, 6), owner("up", 5, 1, 0, 0, 100, 1_000, 100));
-        objects.addKnown(onDisks(3, 6), owner("up", 3, 3, 0, 0, 1, 1_000, 1));
         objects.addKnown(onDisks(4, 6), owner("aborted", 4, 1, 0, 0, 5, 60_000, 5));
         assertThat(whole(true)).containsExactly(List.of("up 110"));
         assertThat(incomplete()).isEmpty();
     }
 
     @Test
-    void partsOfTwoUploadsAreNotJoined() {
+    void anEarlierUploadToTheKeyIsNoPartOfIt() {
+        objects.addKnown(onDisks(1, 6), owner("up", 1, 1, 0, 0, 100, 1_000, 100));
+        objects.addKnown(onDisks(2, 6), owner("up", 2, 2, 0, 0, 1, 1_000, 1));
+        blob(3, owner("up", 3, 1, 0, 0, 50, 60_000, 50));
+        assertThat(whole(true)).containsExactly(List.of("up 50"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"70000, 70000", "1000, 59990"})
+    void partsOfTwoUploadsAreNotJoined(long first, long last) {
         blob(1, owner("up", 1, 1, 0, 0, 100, 60_000, 100));
-        objects.addKnown(onDisks(2, 6), owner("up", 2, 1, 0, 0, 100, 70_000, 100));
-        objects.addKnown(onDisks(3, 6), owner("up", 3, 2, 0, 0, 10, 70_000, 10));
+        objects.addKnown(onDisks(2, 6), owner("up", 2, 1, 0, 0, 100, first, 100));
+        objects.addKnown(onDisks(3, 6), owner("up", 3, 2, 0, 0, 10, last, 10));
         assertThat(whole(true)).isEmpty();
         assertThat(incomplete()).containsExactly("up");
     }

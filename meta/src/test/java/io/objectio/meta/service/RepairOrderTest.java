@@ -42,9 +42,14 @@ class RepairOrderTest {
         return new GroupLoss(gone, missing, elsewhere, 0, pairs, garbage, true);
     }
 
+    /** None of its disks is there. */
+    private static ClusterMap map(Map<PgRow, List<GroupLoss>> groups) {
+        return new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 1), List.of(), List.of(), List.copyOf(groups.keySet()));
+    }
+
     private static List<Candidate> candidates(Map<PgRow, List<GroupLoss>> groups, Map<Work, Long> seen) {
-        ClusterMap map = new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 1), List.of(), List.of(), List.copyOf(groups.keySet()));
-        return RepairOrder.candidates(map, group -> groups.getOrDefault(group, List.of()), _ -> true, work -> seen.getOrDefault(work, 0L));
+        return RepairOrder.candidates(map(groups), group -> groups.getOrDefault(group, List.of()), _ -> true,
+                work -> seen.getOrDefault(work, 0L));
     }
 
     private static List<Work> work(List<Candidate> candidates) { return candidates.stream().map(Candidate::work).toList(); }
@@ -148,9 +153,12 @@ class RepairOrderTest {
     void fewSearchesComeFirst() {
         List<GroupLoss> lost = List.of(loss(3, 1, 0, 10, 0));
         Map<PgRow, List<GroupLoss>> groups = Map.of(group(1, false), lost, group(2, false), lost, group(3, false), lost, group(4, true),
-                List.of(loss(3, 0, 0, 10, 0)), group(5, false), List.of(loss(2, 1, 0, 10, 0)));
+                lost,
+                group(5, false), List.of(loss(2, 1, 0, 10, 0)));
+        List<Candidate> all = candidates(groups, Map.of());
 
-        assertThat(RepairOrder.leftOver(candidates(groups, Map.of()))).extracting(Candidate::work)
+        assertThat(RepairOrder.leftOver(map(groups), all, _ -> false)).extracting(Candidate::work)
                 .containsExactly(new Work.Exceptions(pg(3), 3));
+        assertThat(RepairOrder.leftOver(map(groups), all, first -> first.work().pg().equals(pg(1)))).isEmpty();
     }
 }
