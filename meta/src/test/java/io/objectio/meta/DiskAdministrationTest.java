@@ -261,6 +261,10 @@ class DiskAdministrationTest {
         registerWith(report(old.disk(), "/mnt/found", LIFE));
         await().untilAsserted(() -> assertThat(orders).singleElement()
                 .matches(order -> order.action() == DiskAction.REMOVE && order.path().equals("/mnt/found")));
+
+        orders.clear();
+        fixture.ask(meta, new MetaRequest.Heartbeat(OSD, List.of(report(old.disk(), "/mnt/cut-off", LIFE))));
+        await().untilAsserted(() -> assertThat(orders).extracting(ControlDisk::path).containsExactly("/mnt/cut-off"));
     }
 
     @Test
@@ -366,5 +370,23 @@ class DiskAdministrationTest {
         assertThat(init("/x", false, false)).matches(plan -> !plan.done() && plan.refusal().equals("/x holds 3 entries"));
         assertThat((DiskChangePlan) fixture.ask(meta, new AdminRequest.AddDisk(OSD, "/x", false)))
                 .matches(plan -> !plan.done() && plan.refusal().equals("/x holds 3 entries"));
+    }
+
+    @Test
+    @DisplayName("S15: a FAILED disk that no row names stays while a rebuild seeks last sources")
+    void guardsWhatARebuildMayHaveWritten() throws Exception {
+        registerWith(report(new DiskId(7, 6), "/mnt/disk6", LIFE), report(new DiskId(7, 7), "/mnt/disk7", LIFE));
+        await().until(() -> map().disks().size() == 8);
+        fail("disk7", false, false);
+        await().until(() -> map().pgs().stream().noneMatch(pg -> pg.names(new DiskId(7, 7))));
+        assertThat(init("disk7", true, true).refusal()).isEmpty();
+
+        fail("disk0", false, true);
+        fail("disk1", false, true);
+        fail("disk2", false, true);
+
+        await().untilAsserted(() -> assertThat(init("disk7", true, true).refusal()).contains("a rebuild may have written to it"));
+        assertThat(((DiskChangePlan) fixture.ask(meta, new AdminRequest.RemoveDisks(OSD, Optional.of("disk7"), false))).refusal())
+                .contains("a rebuild may have written to it");
     }
 }

@@ -187,12 +187,12 @@ final class DiskAdministration {
         }
         long waiting = map.pgs().stream().filter(pg -> pg.names(disk.id())).count();
         Counts counts = desk.health(reader, map);
-        if (!force || counts.lost() == 0) {
+        if (!force) {
             return "";
         }
-        long standIns = reader.standIns(disk.id());
-        return waiting + standIns == 0
-                ? ""
+        long standIns = counts.lost() == 0 ? 0 : reader.standIns(disk.id());
+        return counts.lost() == 0 || waiting + standIns == 0
+                ? UnnamedShards.mayBeOn(reader, map, disk).orElse("")
                 : String.format(Locale.ROOT,
                         "%,d placement groups still use the disk, %,d shards lie there in place of others, and %,d objects have too few shards without it:"
                                 + " what can still be read on it may be their last source. Wait until they are rebuilt",

@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /** Retires disks and OSDs. A dry run and the deed go the same way, and the deed asks again. Blocking: for virtual threads. */
 final class LayoutAdmin {
+    private static final String ENDS_WAIT = "no move ends while removal is stopped (gc status)";
     private static final Logger log = LoggerFactory.getLogger(LayoutAdmin.class);
     /** As tables have disks. */
     static final Comparator<DiskRow> IN_ORDER = Comparator.comparing(DiskRow::osd).thenComparing(DiskRow::path);
@@ -181,7 +182,9 @@ final class LayoutAdmin {
     private AdminResponse.DrainsAre drains(MetaReader reader) {
         ClusterMap map = cache.map(reader);
         List<DiskRow> draining = map.disks().stream().filter(disk -> reader.drainBegun(disk).isPresent()).sorted(IN_ORDER).toList();
-        Map<DiskId, Long> left = draining.stream().collect(Collectors.toMap(DiskRow::id, disk -> reader.shardsOn(map, disk.id())));
+        // What is copied counts on its old disk until the move has ended: one is left as long as a group names that.
+        Map<DiskId, Long> left = draining.stream().collect(Collectors.toMap(DiskRow::id,
+                disk -> Math.max(reader.shardsOn(map, disk.id()), map.pgs().stream().anyMatch(pg -> pg.names(disk.id())) ? 1 : 0)));
         long all = left.values().stream().mapToLong(Long::longValue).sum();
         AdminResponse.RepairStatus status = repair.apply(reader);
         long stuck = DrainPlanner.plan(map, left.keySet()).stream().filter(move -> move.to().isEmpty()).count();
@@ -189,12 +192,20 @@ final class LayoutAdmin {
                 ? "nothing is left to copy"
                 : stuck > 0
                         ? stuck + " placement groups find no other disk: add one (osd disk-add)"
-                        : status.movingSlots() == 0 ? "about to begin" : status.reason();
+                        : pace(reader, map, left.keySet(), status);
         return new AdminResponse.DrainsAre(draining.stream().map(disk -> {
             long of = left.getOrDefault(disk.id(), 0L);
             return new Drain(shown.apply(reader, disk), of, Math.max(of, reader.drainBegun(disk).orElse(0L)),
                     of == 0 || status.shardsPerSecond() == 0 ? Optional.empty() : Optional.of(all / status.shardsPerSecond()));
         }).toList(), pace);
+    }
+
+    private static String pace(MetaReader reader, ClusterMap map, Set<DiskId> draining, AdminResponse.RepairStatus status) {
+        boolean named = map.pgs().stream().anyMatch(pg -> draining.stream().anyMatch(pg::names));
+        if (named && status.movingSlots() == 0) {
+            return "about to begin";
+        }
+        return named && reader.removalStopped().isPresent() ? status.reason() + "; " + ENDS_WAIT : status.reason();
     }
 
     // ---- remove
@@ -257,9 +268,9 @@ final class LayoutAdmin {
                     + disk.path());
         }
         return groups == 0
-                ? Optional.empty()
-                : Optional.of(String.format(Locale.ROOT, "%,d placement groups are about to leave %s: try again in a moment", groups,
-                        disk.path()));
+                ? UnnamedShards.mayBeOn(reader, map, disk)
+                : Optional.of(String.format(Locale.ROOT, "%,d placement groups are about to leave %s: %s", groups, disk.path(),
+                        reader.removalStopped().isPresent() ? ENDS_WAIT : "try again in a moment"));
     }
 
     /** The disk is out whatever its OSD says. */

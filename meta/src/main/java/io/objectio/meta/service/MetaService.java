@@ -117,7 +117,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.work = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("meta-leader-work").daemon().factory());
         this.orphans = new OrphanSweep(config.removal().orphansEvery(), door(), around.rpc(), desk::repairing, heartbeats::compared,
                 pass -> Thread.ofVirtual().name("meta-orphans").start(pass), around.random());
-        this.removed = new RemovedDisks(reads, around.rpc());
+        this.removed = new RemovedDisks(reads, around.rpc(), around.ticker());
         replica.onApplied(this::stateChanged);
         this.group = new GroupAdmin(metaLog, config.faultSwitches(), around);
         this.admin = new AdminService(config, metaLog, reads, walks, cache, heartbeats, desk, orphans, group, around);
@@ -284,9 +284,13 @@ public final class MetaService implements RpcHandler, AutoCloseable {
 
     private CompletionStage<MetaResponse> heartbeat(MetaRequest.Heartbeat heartbeat) {
         return read(reader -> {
-            boolean first = heartbeats.heard(heartbeat.osd(), heartbeat.disks(), ticker.nanos());
             var map = cache.map(reader);
             var row = map.osd(heartbeat.osd());
+            List<DiskReport> gone = heartbeat.disks().stream().filter(report -> map.disk(report.disk()).isEmpty() && reader.removed(report))
+                    .toList();
+            row.ifPresent(osd -> removed.reported(reader, osd, gone));
+            boolean first = heartbeats.heard(heartbeat.osd(), heartbeat.disks().stream().filter(report -> !gone.contains(report)).toList(),
+                    ticker.nanos());
             boolean known = (row.isPresent() || reader.removed(heartbeat.osd())) && heartbeat.disks().stream()
                     .allMatch(report -> map.disk(report.disk())
                             .filter(disk -> disk.osd().equals(heartbeat.osd()) && disk.incarnation().equals(report.incarnation()))

@@ -26,7 +26,8 @@ final class Superseded {
     /** Takes out those that nothing names any more: no operator sees them, so none would. */
     static List<Command> removals(ClusterMap map, MetaReader reader) {
         return map.disks().stream().filter(disk -> by(map, disk).filter(other -> map.writable(other.id())).isPresent()
-                && map.pgs().stream().noneMatch(pg -> pg.names(disk.id())) && reader.shardsOn(map, disk.id()) == 0)
+                && map.pgs().stream().noneMatch(pg -> pg.names(disk.id())) && reader.shardsOn(map, disk.id()) == 0
+                && UnnamedShards.mayBeOn(reader, map, disk).isEmpty())
                 .<Command>map(disk -> new Command.RemoveDisk(disk.id(), disk.incarnation())).toList();
     }
 }
