@@ -19,7 +19,7 @@ import java.util.Optional;
  * CHECKPOINT                  never
  * </pre>
  *
- * <p>Bad bytes are passed over as replay does it. They may hide records that are good, so the whole index is then searched for rows that still point into the
+ * <p>Bad bytes are passed over as replay does it. They may hide records that are good, as may an end that reads as zeros, so the whole index is then searched for rows that still point into the
  * segment. It stays as long as one of its shards is damaged: that is replaced first, with the help of its good parts.
  *
  * <p>The oldest segment has no tombstone that is needed. Where it seems to have no shard either, and the index is the shorter of the two, that search is all:
@@ -66,9 +66,14 @@ public final class SegmentCompactor {
         this.copies = copies;
     }
 
-    /** Of a segment that the writer is done with. seemsDead: a hint, which decides only how its shards are looked for. */
-    Result compact(long sequence, boolean seemsDead) throws DiskIoException, IndexException {
-        Optional<Result> ended = copyLive(sequence, seemsDead);
+    /**
+     * Of a segment that the writer is done with.
+     *
+     * @param seemsDead a hint, which decides only how its shards are looked for
+     * @param namedEnd  no row of the index names a byte from there on
+     */
+    Result compact(long sequence, boolean seemsDead, long namedEnd) throws DiskIoException, IndexException {
+        Optional<Result> ended = copyLive(sequence, seemsDead, namedEnd);
         if (ended.isPresent()) {
             return ended.get();
         }
@@ -87,7 +92,7 @@ public final class SegmentCompactor {
     }
 
     /** Here and below: how the compaction ends early; empty if it goes on. */
-    private Optional<Result> copyLive(long sequence, boolean seemsDead) throws IndexException {
+    private Optional<Result> copyLive(long sequence, boolean seemsDead, long namedEnd) throws IndexException {
         badSectors.begin();
         int known = badSectors.count();
         try {
@@ -101,7 +106,7 @@ public final class SegmentCompactor {
             try (SegmentScanner scanner = new SegmentScanner(held.get(), badSectors::read)) {
                 return seemsDead && !mayStillHide(sequence, sequence) && table.totals().shardCount() * ROW_BYTES < scanner.end()
                         ? copyByIndex(sequence, scanner)
-                        : copyGroups(sequence, scanner);
+                        : copyGroups(sequence, scanner, namedEnd);
             } finally {
                 held.get().letGo();
             }
@@ -110,9 +115,10 @@ public final class SegmentCompactor {
         }
     }
 
-    private Optional<Result> copyGroups(long sequence, SegmentScanner scanner) throws DiskIoException, IndexException {
+    private Optional<Result> copyGroups(long sequence, SegmentScanner scanner, long namedEnd) throws DiskIoException, IndexException {
         boolean badBytes = false;
         long at = SegmentHeader.GROUPS_AT;
+        long readTo = at;
         while (at < scanner.end()) {
             Optional<SegmentScanner.Group> group = scanner.groupAt(at);
             if (group.isEmpty()) {
@@ -132,9 +138,10 @@ public final class SegmentCompactor {
                 }
             }
             at += group.get().header().length();
+            readTo = at;
         }
         Optional<Result> ended = copies.settle().map(Result.Skipped::new);
-        return ended.isEmpty() && badBytes ? copyByIndex(sequence, scanner) : ended;
+        return ended.isEmpty() && (badBytes || readTo < namedEnd) ? copyByIndex(sequence, scanner) : ended;
     }
 
     private Optional<Result> copyByIndex(long sequence, SegmentScanner scanner) throws DiskIoException, IndexException {

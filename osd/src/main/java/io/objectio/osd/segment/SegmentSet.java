@@ -207,17 +207,19 @@ public final class SegmentSet implements AutoCloseable {
         }
     }
 
-    /** From the first copy of the header that is good; fails if there is none and one cannot be read. */
-    private static Optional<PlaceSeed> readSeed(DiskFile file, long sequence) throws DiskIoException {
+    /** From the first copy of the header that is good, of this disk if there is one; fails if there is none such and one cannot be read. */
+    private Optional<PlaceSeed> readSeed(DiskFile file, long sequence) throws DiskIoException {
+        Optional<SegmentHeader> foreign = Optional.empty();
         Optional<DiskIoException> unreadable = Optional.empty();
         for (int copy = 0; copy < SegmentHeader.COPIES; copy++) {
             ByteBuffer header = ByteBuffer.allocateDirect(SegmentHeader.BYTES);
             try {
                 file.read(header, (long) copy * SegmentHeader.BYTES);
                 Optional<SegmentHeader> good = SegmentHeader.decode(header.flip(), sequence);
-                if (good.isPresent()) {
+                if (good.filter(found -> found.disk().equals(disk)).isPresent()) {
                     return good.map(SegmentHeader::seed);
                 }
+                foreign = foreign.or(() -> good);
             } catch (DiskIoException e) {
                 log.warn("a copy of a segment's header cannot be read segment={} copy={}", sequence, copy, e);
                 unreadable = Optional.of(e);
@@ -226,7 +228,7 @@ public final class SegmentSet implements AutoCloseable {
         if (unreadable.isPresent()) {
             throw unreadable.get();
         }
-        return Optional.empty();
+        return foreign.map(SegmentHeader::seed);
     }
 
     /** Mends the copies of a segment's header. Nothing unless a good one was read since the start, as it is with any of its shards. */
@@ -237,7 +239,8 @@ public final class SegmentSet implements AutoCloseable {
             SegmentHeader header = new SegmentHeader(sequence, seed.get().nonceHigh(), seed.get().nonceLow(), disk, cluster,
                     clock.millis());
             mender.check(layout.segment(sequence), (long) copy * SegmentHeader.BYTES,
-                    block -> SegmentHeader.decode(block, sequence).isPresent(), () -> header.encode().limit(SegmentHeader.BYTES));
+                    block -> SegmentHeader.decode(block, sequence).map(SegmentHeader::seed).equals(seed),
+                    () -> header.encode().limit(SegmentHeader.BYTES));
         }
     }
 

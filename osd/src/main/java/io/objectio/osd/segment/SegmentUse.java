@@ -134,6 +134,11 @@ public final class SegmentUse {
                 .map(end -> new Extent(end.getKey(), end.getValue(), liveBytes(end.getKey())));
     }
 
+    /** No entry of the index names a byte of the segment from there on; Long.MAX_VALUE while that is not known. */
+    synchronized long namedEnd(long segment) {
+        return counted || segment >= firstOfThisStart ? ends.getOrDefault(segment, 0L) : Long.MAX_VALUE;
+    }
+
     private void add(IndexEntry entry) {
         add(entry.segment(), recordBytes(entry));
         ends.merge(entry.segment(), entry.offset() + recordBytes(entry), Math::max);

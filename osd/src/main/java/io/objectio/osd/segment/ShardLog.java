@@ -92,7 +92,7 @@ public final class ShardLog implements AutoCloseable {
         }
         try (RecordCopies copies = new RecordCopies(writer)) {
             SegmentCompactor.Result result = new SegmentCompactor(segments, table, copies, badSectors, pace).compact(segment,
-                    use.counted() && use.liveBytes(segment) == 0);
+                    use.counted() && use.liveBytes(segment) == 0, use.namedEnd(segment));
             if (result instanceof SegmentCompactor.Result.Done) {
                 use.gone(segment);
                 badSectors.forget(segment);

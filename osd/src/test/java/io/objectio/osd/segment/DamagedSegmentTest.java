@@ -2,6 +2,8 @@ package io.objectio.osd.segment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.id.ClusterId;
+import io.objectio.common.id.DiskId;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.FaultyDisk.Loss;
@@ -11,6 +13,7 @@ import io.objectio.osd.segment.SegmentCompactor.Result;
 import io.objectio.osd.store.Shards;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -171,5 +174,36 @@ class DamagedSegmentTest {
         LogHarness withoutIndex = harness.copyWithoutIndex();
         withoutIndex.open();
         assertThat(readable(withoutIndex)).containsExactlyElementsOf(LIVE);
+    }
+
+    @Test
+    @DisplayName("D20: a segment whose end reads as zeros is not taken for one that ends there")
+    void staysWhileItsEndReadsAsZeros() throws Exception {
+        for (boolean counted : List.of(false, true)) {
+            LogHarness harness = reopened(written);
+            while (counted && !harness.log().use().counted()) {
+                harness.log().countPage();
+            }
+            byte[] right = harness.disk.content(FILE);
+            byte[] zeroed = right.clone();
+            Arrays.fill(zeroed, SegmentHeader.GROUPS_AT + 2 * PAGE, zeroed.length, (byte) 0);
+            harness.disk.plant(FILE, zeroed);
+            assertThat(compact(harness)).as("counted: %s", counted).isInstanceOf(Result.Damaged.class);
+
+            harness.disk.plant(FILE, right);
+            assertCompacted(harness, "when it reads again");
+        }
+    }
+
+    @Test
+    @DisplayName("R70: a misdirected header of another disk's segment does not hide the good copy")
+    void aHeaderOfAnotherDiskIsPassedOver() throws Exception {
+        LogHarness harness = written.copy(2);
+        byte[] content = harness.disk.content(FILE);
+        new SegmentHeader(SEGMENT, 5, 6, new DiskId(9, 9), new ClusterId(1, 2), 0).encode().get(content, 0, SegmentHeader.BYTES);
+        harness.disk.plant(FILE, content);
+        harness.open();
+
+        assertThat(readable(harness)).containsExactlyElementsOf(LIVE);
     }
 }
