@@ -40,7 +40,7 @@ final class LostMetadata {
                 FolderCopy.mendLog(config.meta(), folders);
                 refuseOlderThan(copy);
             } else if (copy.isPresent() && accepted()) {
-                restore(copies);
+                restore(FolderCopy.bestFirst(copies));
                 FolderCopy.mendLog(config.meta(), folders);
             } else {
                 throw new StartRefused(ExitCode.REFUSED, config.meta()

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies of a member's folder in other places, brought up to date while the member runs or after it: its newest checkpoint, and the log behind that as
@@ -27,6 +30,7 @@ import java.util.stream.Stream;
  * step, a copy is as good as it was before. One thread; waits for the disks.
  */
 public final class FolderCopy {
+    private static final Logger LOG = LoggerFactory.getLogger(FolderCopy.class);
     private static final String RAFT = "raft";
     private static final String CURRENT = "current";
     private static final List<String> IDENTITY = List.of("identity.a", "identity.b");
@@ -223,6 +227,29 @@ public final class FolderCopy {
                 : identity(copy).map(found -> new Found(copy, found.cluster(), found.generation(), last.get()));
     }
 
+    /** The one to go on with first: by what their logs have, as a copy may have lost its end or a file since its link was written. */
+    public static List<Found> bestFirst(List<Found> copies) {
+        record Rank(Found copy, long reached, boolean whole) {}
+        List<Rank> ranks = new ArrayList<>();
+        for (Found copy : copies) {
+            try {
+                LogPosition checkpoint = checkpointOf(copy.folder());
+                UUID group = identity(copy.folder()).orElseThrow(() -> new IOException("it has no identity any more")).group();
+                SurvivingLog log = SurvivingLog.read(copy.folder().resolve(RAFT).resolve(group.toString()), checkpoint);
+                ranks.add(new Rank(copy, Math.min(log.reached(), copy.last().index()), log.problem().isEmpty()));
+            } catch (IOException e) {
+                LOG.warn("the log of a copy of the metadata cannot be read folder={} cause=\"{}\"", copy.folder(), e.toString());
+                ranks.add(new Rank(copy, copy.last().index(), false));
+            }
+        }
+        return ranks.stream().sorted(Comparator.<Rank>comparingInt(rank -> rank.copy().generation()).thenComparingLong(Rank::reached)
+                .thenComparing(Rank::whole).reversed()).map(Rank::copy).toList();
+    }
+
+    private static LogPosition checkpointOf(Path folder) throws IOException {
+        return Checkpoints.in(folder).list().stream().findFirst().map(Checkpoints.Checkpoint::position).orElse(LogPosition.NONE);
+    }
+
     /** Before a member starts: takes damaged entries of its log from copies, the latest first. What none of them has is left for the start to judge. */
     public static void mendLog(Path member, List<Path> copies) throws IOException {
         for (Path group : StableFiles.list(member.resolve(RAFT)).stream().filter(Files::isDirectory).toList()) {
@@ -232,8 +259,7 @@ public final class FolderCopy {
 
     /** The last entry that a member's folder has: read from the log itself, as after a crash the folder's link may be older. */
     public static LogPosition lastOf(Path member) throws IOException, StartRefused {
-        LogPosition checkpoint = Checkpoints.in(member).list().stream().findFirst()
-                .map(Checkpoints.Checkpoint::position).orElse(LogPosition.NONE);
+        LogPosition checkpoint = checkpointOf(member);
         try (MemberFolder folder = MemberFolder.open(member)) {
             return SurvivingLog.read(folder.groupFolder(folder.identity().group()), checkpoint).last();
         }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -188,5 +189,26 @@ class FolderCopyTest {
 
         assertThat(open.file()).doesNotExist();
         assertRestores(11);
+    }
+
+    @Test
+    void aCopyThatHasLostItsEndIsNotTheOneToGoOnWith() throws Exception {
+        List<Path> folders = List.of(copy(), directory.resolve("other"));
+        try (Members.Member running = Members.startAlone(directory.resolve("member"))) {
+            running.awaitReady();
+            put(running, 10);
+            running.raft().checkpoint().get(20, TimeUnit.SECONDS);
+            put(running, 10);
+            for (Path folder : folders) {
+                running.raft().folderCopy().refresh(folder);
+            }
+        }
+        List<FolderCopy.Found> found = List.of(FolderCopy.find(copy()).orElseThrow(), FolderCopy.find(folders.getLast()).orElseThrow());
+        assertThat(FolderCopy.bestFirst(found)).isEqualTo(found);
+        try (Stream<Path> files = Files.walk(copy())) {
+            Files.delete(files.filter(file -> file.getFileName().toString().startsWith("log_inprogress_")).findFirst().orElseThrow());
+        }
+
+        assertThat(FolderCopy.bestFirst(found)).isEqualTo(found.reversed());
     }
 }
