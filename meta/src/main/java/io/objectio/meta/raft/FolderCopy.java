@@ -236,7 +236,10 @@ public final class FolderCopy {
                 LogPosition checkpoint = checkpointOf(copy.folder());
                 UUID group = identity(copy.folder()).orElseThrow(() -> new IOException("it has no identity any more")).group();
                 SurvivingLog log = SurvivingLog.read(copy.folder().resolve(RAFT).resolve(group.toString()), checkpoint);
-                ranks.add(new Rank(copy, Math.min(log.reached(), copy.last().index()), log.problem().isEmpty()));
+                // Damage within a file may be mended from another copy, also from a shorter one.
+                boolean mendable = log.problem().isPresent() && !log.lacksAFile();
+                ranks.add(new Rank(copy, mendable ? copy.last().index() : Math.min(log.last().index(), copy.last().index()),
+                        log.problem().isEmpty()));
             } catch (IOException e) {
                 LOG.warn("the log of a copy of the metadata cannot be read folder={} cause=\"{}\"", copy.folder(), e.toString());
                 ranks.add(new Rank(copy, copy.last().index(), false));

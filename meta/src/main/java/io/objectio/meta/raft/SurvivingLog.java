@@ -46,6 +46,18 @@ record SurvivingLog(Path current, LogPosition applied, LogPosition last, long re
         return new SurvivingLog(current, applied, last, reached, problem);
     }
 
+    /** Is there a gap between the state and the first segment, or between two? */
+    boolean lacksAFile() throws IOException {
+        long next = applied.index() + 1;
+        for (LogFolder.Segment segment : LogFolder.segments(current)) {
+            if (segment.start() > next) {
+                return true;
+            }
+            next = Math.max(next, segment.end().map(end -> end + 1).orElse(Long.MAX_VALUE));
+        }
+        return false;
+    }
+
     /** Hands over the entries behind that position, up to last. */
     void replay(LogPosition from, Sink sink) throws IOException {
         long next = from.index() + 1;

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /** Retires disks and OSDs. A dry run and the deed go the same way, and the deed asks again. Blocking: for virtual threads. */
 final class LayoutAdmin {
-    private static final String ENDS_WAIT = "no move ends while removal is stopped (gc status)";
+    private static final String ENDS_WAIT = "moves of good shards do not end while removal is stopped (gc status)";
     private static final Logger log = LoggerFactory.getLogger(LayoutAdmin.class);
     /** As tables have disks. */
     static final Comparator<DiskRow> IN_ORDER = Comparator.comparing(DiskRow::osd).thenComparing(DiskRow::path);
@@ -270,7 +270,7 @@ final class LayoutAdmin {
         return groups == 0
                 ? UnnamedShards.mayBeOn(reader, map, disk)
                 : Optional.of(String.format(Locale.ROOT, "%,d placement groups are about to leave %s: %s", groups, disk.path(),
-                        reader.removalStopped().isPresent() ? ENDS_WAIT : "try again in a moment"));
+                        reader.removalStopped().isPresent() && disk.state() != DiskState.FAILED ? ENDS_WAIT : "try again in a moment"));
     }
 
     /** The disk is out whatever its OSD says. */

@@ -22,7 +22,8 @@ final class UnnamedShards {
                 .anyMatch(pg -> reader.losses(map, pg).stream().anyMatch(loss -> loss.pairs() > 0 && loss.gone() > pg.scheme().m()));
         return sought
                 ? Optional.of("objects have too few shards, and " + disk.path()
-                        + " may be their last source, as a rebuild may have written to it. Wait until the rebuild has ended")
+                        + " may be their last source, as a rebuild may have written to it. Wait until that has ended. Where it cannot: bring disks back, add an empty one,"
+                        + " or delete what `repair lost` lists")
                 : Optional.empty();
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.raft.RaftMemberConfig.Begin;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -205,10 +206,34 @@ class FolderCopyTest {
         }
         List<FolderCopy.Found> found = List.of(FolderCopy.find(copy()).orElseThrow(), FolderCopy.find(folders.getLast()).orElseThrow());
         assertThat(FolderCopy.bestFirst(found)).isEqualTo(found);
-        try (Stream<Path> files = Files.walk(copy())) {
-            Files.delete(files.filter(file -> file.getFileName().toString().startsWith("log_inprogress_")).findFirst().orElseThrow());
-        }
+        Files.delete(openSegment());
 
         assertThat(FolderCopy.bestFirst(found)).isEqualTo(found.reversed());
+    }
+
+    @Test
+    void aCopyWithRotInItsLogComesBeforeAShorterOneThatCanMendIt() throws Exception {
+        Path shorter = directory.resolve("other");
+        try (Members.Member running = Members.startAlone(directory.resolve("member"))) {
+            running.awaitReady();
+            put(running, 10);
+            running.raft().checkpoint().get(20, TimeUnit.SECONDS);
+            put(running, 10);
+            running.raft().folderCopy().refresh(shorter);
+            put(running, 10);
+            running.raft().folderCopy().refresh(copy());
+        }
+        byte[] bytes = Files.readAllBytes(openSegment());
+        bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("command 12")] ^= 1;
+        Files.write(openSegment(), bytes);
+        List<FolderCopy.Found> found = List.of(FolderCopy.find(copy()).orElseThrow(), FolderCopy.find(shorter).orElseThrow());
+
+        assertThat(FolderCopy.bestFirst(found.reversed())).isEqualTo(found);
+    }
+
+    private Path openSegment() throws IOException {
+        try (Stream<Path> files = Files.walk(copy())) {
+            return files.filter(file -> file.getFileName().toString().startsWith("log_inprogress_")).findFirst().orElseThrow();
+        }
     }
 }
