@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.checksum.Crc;
 import io.objectio.common.files.FileLookup;
 import io.objectio.common.files.SmallFile;
 import io.objectio.common.id.ClusterId;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -22,19 +24,22 @@ import java.util.stream.Stream;
  * formatted again.
  *
  * <pre>
- * objectio-store 1
+ * objectio-store 2
  * cluster 0123456789abcdef0123456789abcdef
  * formed yes
  * disk osd1 disk1
  * added osd1 /mnt/new
  * member meta1 9103 disk1/metadata
+ * crc32c 89abcdef
  * </pre>
  *
  * <p>disk: of the first start. added: by osd disk-add since then; such a path is used whatever --disks says. member: of the metadata, its port for Raft and its folder; none:
  * one in DIR/meta. What is in DIR is written as seen from there, so that DIR can be moved, and a copy of it is a store of its own.
+ * crc32c: of all before that line; version 1 has none.
  */
 record StoreFile(ClusterId cluster, boolean formed, List<Entry> disks, List<Entry> added, List<Member> members) {
-    private static final String HEADER = "objectio-store 1";
+    private static final String HEADER = "objectio-store 2";
+    private static final String HEADER_WITHOUT_CRC = "objectio-store 1";
 
     /** A disk of the first start: its path then, and the OSD that it was given to. */
     record Entry(OsdId osd, Path path) {}
@@ -109,20 +114,38 @@ record StoreFile(ClusterId cluster, boolean formed, List<Entry> disks, List<Entr
         added.forEach(disk -> text.append("added ").append(disk.osd()).append(' ').append(disk.path()).append('\n'));
         members.forEach(member -> text.append("member ").append(member.node()).append(' ').append(member.raftPort()).append(' ')
                 .append(member.folder()).append('\n'));
-        return text.toString();
+        return withCrc(text.toString());
+    }
+
+    private static String withCrc(String text) {
+        return text + "crc32c " + HexFormat.of().toHexDigits(Crc.of(StandardCharsets.UTF_8.encode(text))) + "\n";
+    }
+
+    /** All lines between the header and the CRC. */
+    private static List<String> checkedLines(Path file, String text) throws IOException {
+        if (text.startsWith(HEADER_WITHOUT_CRC + "\n")) {
+            return text.lines().skip(1).toList();
+        }
+        if (!text.startsWith(HEADER + "\n")) {
+            throw new IOException(file + " is damaged, or not a store file of this version (its first line should be '" + HEADER + "')");
+        }
+        String covered = text.substring(0, text.lastIndexOf('\n', text.length() - 2) + 1);
+        if (!withCrc(covered).equals(text)) {
+            throw new IOException(file + " is damaged, or was edited: its last line is not the CRC of the others");
+        }
+        return covered.lines().skip(1).toList();
     }
 
     private static StoreFile parse(Path file, String text, Path data) throws IOException {
-        List<String> lines = text.lines().toList();
-        if (lines.size() < 3 || !lines.get(0).equals(HEADER) || !lines.get(1).startsWith("cluster ")
-                || !lines.get(2).matches("formed (yes|no)")) {
-            throw new IOException(file + " is damaged, or not a store file of this version (its first line should be '" + HEADER + "')");
+        List<String> lines = checkedLines(file, text);
+        if (lines.size() < 2 || !lines.get(0).startsWith("cluster ") || !lines.get(1).matches("formed (yes|no)")) {
+            throw new IOException(file + " is damaged: it does not say which cluster this is, and whether it was formed");
         }
         try {
             List<Entry> disks = new ArrayList<>();
             List<Entry> added = new ArrayList<>();
             List<Member> members = new ArrayList<>();
-            for (String line : lines.subList(3, lines.size())) {
+            for (String line : lines.subList(2, lines.size())) {
                 String[] words = line.split(" ", 3);
                 switch (words.length == 3 ? words[0] : "") {
                     case "disk" -> disks.add(new Entry(new OsdId(words[1]), data.resolve(words[2])));
@@ -134,7 +157,7 @@ record StoreFile(ClusterId cluster, boolean formed, List<Entry> disks, List<Entr
                     default -> throw new IOException(file + " has a line that is not known: " + line);
                 }
             }
-            return new StoreFile(ClusterId.parse(lines.get(1).substring("cluster ".length())), lines.get(2).equals("formed yes"), disks,
+            return new StoreFile(ClusterId.parse(lines.get(0).substring("cluster ".length())), lines.get(1).equals("formed yes"), disks,
                     added, members);
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " is damaged: " + e.getMessage(), e);

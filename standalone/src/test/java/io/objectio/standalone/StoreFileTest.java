@@ -10,6 +10,7 @@ import io.objectio.osd.disk.SuperblockStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,5 +92,34 @@ class StoreFileTest {
             Files.writeString(StoreFile.in(folder), text);
             assertThatThrownBy(() -> StoreFile.read(folder)).as(text).isInstanceOf(IOException.class).hasMessageContaining("store");
         }
+    }
+
+    /** Rot in a path or a port would leave a file that can be read, and that would replace its copies on the disks. */
+    @Test
+    void noFlippedBitAndNoLostEndGoesUnnoticed() throws IOException {
+        in(folder).write(folder);
+        byte[] whole = Files.readAllBytes(StoreFile.in(folder));
+        for (int bit = 0; bit < whole.length * 8; bit++) {
+            byte[] rotten = whole.clone();
+            rotten[bit / 8] ^= (byte) (1 << bit % 8);
+            Files.write(StoreFile.in(folder), rotten);
+            assertThatThrownBy(() -> StoreFile.read(folder), "bit %d", bit).isInstanceOf(IOException.class);
+        }
+        for (int length = 0; length < whole.length; length++) {
+            Files.write(StoreFile.in(folder), Arrays.copyOf(whole, length));
+            assertThatThrownBy(() -> StoreFile.read(folder), "%d bytes", length).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void readsWhatWasWrittenBeforeThereWasACrc() throws IOException {
+        Files.writeString(StoreFile.in(folder), """
+                objectio-store 1
+                cluster 00000000000000010000000000000002
+                formed no
+                disk osd1 /mnt/with blank/a
+                disk osd1 /mnt/b
+                """);
+        assertThat(StoreFile.read(folder)).contains(store);
     }
 }

@@ -88,8 +88,9 @@ class MetadataOnDisksIT {
             await().until(() -> homes(data).stream().allMatch(home -> Files.exists(home.resolve("store"))));
             assertThat(store.stop()).as(store.text()).isZero();
         }
+        // As version 1, which has no CRC.
         Files.writeString(data.resolve("store"), Files.readString(data.resolve("store")).replace("disk1/metadata", "disk7/metadata")
-                .replace("disk2/metadata", "disk8/metadata"));
+                .replace("disk2/metadata", "disk8/metadata").replace("-store 2", "-store 1").replaceAll("crc32c .*\n", ""));
         try (StandaloneProcess store = StandaloneProcess.launch(data)) {
             assertThat(store.ready()).as(store.text()).isFalse();
             assertThat(store.text()).contains("only 1 of them are there");
