@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -57,6 +58,8 @@ final class NodeFixture implements AutoCloseable {
     final SystemScheduler scheduler = new SystemScheduler("test-scheduler");
     final List<String> faults = new CopyOnWriteArrayList<>();
     final CompletableFuture<String> firstFault = new CompletableFuture<>();
+    /** What the nodes' tickers are ahead of the real one. */
+    final AtomicLong nanosAhead = new AtomicLong();
     private final MemoryRpc gateway = rpc(RpcPeer.Role.GATEWAY, "gateway1");
 
     /** A node that serves under local:NAME. */
@@ -76,12 +79,13 @@ final class NodeFixture implements AutoCloseable {
     Node start(MetaConfig config, Clock clock) throws Exception {
         String name = config.node().name();
         MemoryRpc rpc = rpc(RpcPeer.Role.META, name);
-        MetaNode node = new MetaNode(config, new MetaService.Surroundings(rpc, clock, Ticker.system(), scheduler,
-                RandomSource.secure(), (what, cause) -> {
-                    log.error("fault: {}", what, cause);
-                    faults.add(what + ": " + cause);
-                    firstFault.complete(what);
-                }));
+        MetaNode node = new MetaNode(config,
+                new MetaService.Surroundings(rpc, clock, () -> Ticker.system().nanos() + nanosAhead.get(), scheduler,
+                        RandomSource.secure(), (what, cause) -> {
+                            log.error("fault: {}", what, cause);
+                            faults.add(what + ": " + cause);
+                            firstFault.complete(what);
+                        }));
         node.start();
         return new Node(node, network.serve(name, node.handler(), Runnable::run, 100_000), rpc, "local:" + name);
     }

@@ -3,17 +3,14 @@ package io.objectio.meta;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskState;
-import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
-import io.objectio.common.id.OsdId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse.Reconciled;
-import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.Elsewhere;
@@ -34,12 +31,6 @@ class ReconcileTest {
     @TempDir
     Path directory;
 
-    /** A disk that came with shards, in the part of the log that was lost: removal stops for it. */
-    private static void laterDiskComes(RepairFixture store) throws Exception {
-        store.submit(new Mutation.RegisterOsd(new OsdId("osd2"), "local:osd1", FailureDomain.ofHost("i"),
-                List.of(new DiskReport(LATER, "/later", LIFE, DiskState.HEALTHY, 1L << 40, 0, 1L << 40, 5, 0, ""))));
-    }
-
     private static List<ShardException> exceptions(RepairFixture store, PgRow pg, BlobId blob) throws Exception {
         return ((MetaResponse.RepairBlobs) store.ask(new MetaRequest.GetRepairBlobs(pg.id(), List.of(blob)))).blobs().getFirst().row()
                 .exceptions();
@@ -53,7 +44,7 @@ class ReconcileTest {
             for (int index = 0; index < 5; index++) {
                 store.inventories.put(pg.slots().get(index).current(), List.of(new ShardId(pg.id(), blob, index)));
             }
-            laterDiskComes(store);
+            store.diskComes(LATER, 5);
             store.submit(new Mutation.DiskChanged(pg.slots().get(5).current(), LIFE, DiskState.AWAY, "gone"));
 
             Reconciled looked = (Reconciled) store.ask(new AdminRequest.Reconcile("", false, false));
@@ -75,7 +66,7 @@ class ReconcileTest {
             store.inventories.put(LATER, List.of(new ShardId(pg.id(), blob, 4)));
             assertThat(store.ask(new AdminRequest.Reconcile("", false, false))).as("removal goes on")
                     .isEqualTo(new Reconciled("", 0, 0, 0, 0, 0, List.of()));
-            laterDiskComes(store);
+            store.diskComes(LATER, 5);
 
             Reconciled looked = (Reconciled) store.ask(new AdminRequest.Reconcile("", true, false));
             assertThat(looked.placed()).isEqualTo(2);
@@ -105,7 +96,7 @@ class ReconcileTest {
                 store.inventories.put(index < 5 ? pg.slots().get(index).current() : LATER,
                         List.of(new ShardId(pg.id(), moved, index), new ShardId(pg.id(), mended, index)));
             }
-            laterDiskComes(store);
+            store.diskComes(LATER, 5);
             store.submit(new Mutation.DiskChanged(pg.slots().get(5).current(), LIFE, DiskState.AWAY, "gone"));
 
             assertThat(((Reconciled) store.ask(new AdminRequest.Reconcile("", false, false))).placed()).isEqualTo(2);

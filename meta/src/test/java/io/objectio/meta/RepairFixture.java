@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.checksum.CrcList;
+import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
@@ -12,13 +14,20 @@ import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.ObjectKey;
+import io.objectio.common.id.OsdId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
+import io.objectio.common.metrics.MetricsRegistry;
+import io.objectio.common.net.FreePorts;
+import io.objectio.common.time.Clock;
 import io.objectio.common.time.Ticker;
+import io.objectio.meta.raft.RaftMemberConfig;
+import io.objectio.meta.service.MetaServiceConfig;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.manifest.Manifest;
 import io.objectio.protocol.meta.Condition;
+import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.meta.Extent;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -42,6 +51,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
@@ -51,20 +61,34 @@ final class RepairFixture implements AutoCloseable {
 
     final NodeFixture nodes = new NodeFixture();
     final SessionId session;
+    /** What the node's wall clock is ahead. */
+    volatile Duration clockAhead = Duration.ZERO;
     private final Path directory;
+    private final MetaServiceConfig service;
     private NodeFixture.Node node;
     private final MemoryNetwork.Registration osd;
     /** What each disk says it has. */
     final Map<DiskId, List<ShardId>> inventories = new ConcurrentHashMap<>();
     private final Map<BlobId, Bytes> manifests = new ConcurrentHashMap<>();
 
-    RepairFixture(Path directory) throws Exception {
+    RepairFixture(Path directory) throws Exception { this(directory, MetaServiceConfig.DEFAULT); }
+
+    RepairFixture(Path directory, MetaServiceConfig service) throws Exception {
         this.directory = directory;
-        node = nodes.startAlone(directory);
+        this.service = service;
+        node = start(config());
         nodes.registerSixDisks(node.address());
         session = nodes.openSession(node.address());
         osd = nodes.network.serve("osd1", (request, _) -> CompletableFuture.completedFuture(answer((OsdRequest) request)), Runnable::run,
                 1000);
+    }
+
+    private MetaConfig config() { return MetaConfig.alone(new NodeId("meta1"), directory, FreePorts.one()).withService(service); }
+
+    private NodeFixture.Node start(MetaConfig config) throws Exception {
+        NodeFixture.Node started = nodes.start(config, () -> Clock.system().now().plus(clockAhead));
+        started.node().whenReady().get(20, TimeUnit.SECONDS);
+        return started;
     }
 
     private OsdResponse answer(OsdRequest request) {
@@ -94,7 +118,19 @@ final class RepairFixture implements AutoCloseable {
     /** The metadata node leads anew, and has nothing in memory. */
     void restart() throws Exception {
         node.close();
-        node = nodes.startAlone(directory);
+        node = start(config());
+    }
+
+    /** The metadata goes on in a new generation, as after the loss of its majority. */
+    void recover() throws Exception {
+        node.close();
+        node = start(config().withBegin(new RaftMemberConfig.Begin.AsSurvivor(true, _ -> 2)));
+    }
+
+    String metrics() {
+        MetricsRegistry metrics = new MetricsRegistry();
+        MetaNode.register(metrics, () -> Optional.of(node.node()));
+        return metrics.text();
     }
 
     PgRow group() throws Exception { return nodes.awaitGroups(node.address()).pgs().getFirst(); }
@@ -103,12 +139,16 @@ final class RepairFixture implements AutoCloseable {
 
     /** Of one blob, in the first group. */
     BlobId putObject(BucketId bucket, String key, long number) throws Exception {
+        return putObject(bucket, key, number, new BlobId(session, number), 0, 40);
+    }
+
+    /** 40 bytes at that offset of a blob that it may share. */
+    BlobId putObject(BucketId bucket, String key, long number, BlobId blob, long offset, long blobLength) throws Exception {
         PgRow pg = group();
-        BlobId blob = new BlobId(session, number);
         List<WrittenBlob.Place> places = IntStream.range(0, 6)
                 .mapToObj(i -> new WrittenBlob.Place(i, pg.slots().get(i).current(), Incarnation.of(1, 1))).toList();
-        WrittenBody body = new WrittenBody(new InstanceId(session.value(), number), List.of(new Extent(0, pg.id(), blob, 0, 40)),
-                List.of(new WrittenBlob(pg.id(), blob, 40, 99, CRCS, places)));
+        WrittenBody body = new WrittenBody(new InstanceId(session.value(), number), List.of(new Extent(0, pg.id(), blob, offset, 40)),
+                List.of(new WrittenBlob(pg.id(), blob, blobLength, 99, CRCS, places)));
         manifests.put(blob,
                 new Manifest(List.of(new Manifest.Owner(Optional.of(bucket), Optional.of(new ObjectKey(key)), body.instance(), 0, 0, 0,
                         40, 0, Optional.of(40L)))).encode());
@@ -126,6 +166,17 @@ final class RepairFixture implements AutoCloseable {
             submit(new Mutation.ShardsLost(pg.slots().get(index).current(), Incarnation.of(1, 1),
                     List.of(new ShardId(pg.id(), blob, index))));
         }
+    }
+
+    /** A disk of osd2 comes that the metadata has not known. If it has shards, removal stops for it. */
+    void diskComes(DiskId disk, long shards) throws Exception {
+        submit(new Mutation.RegisterOsd(new OsdId("osd2"), "local:osd1", FailureDomain.ofHost("h"),
+                List.of(new DiskReport(disk, "/later", Incarnation.of(1, 1), DiskState.HEALTHY, 1L << 40, 0, 1L << 40, shards, 0, ""))));
+    }
+
+    /** As the gateway. */
+    void submit(long number, Mutation mutation) throws Exception {
+        nodes.submit(node.address(), session, number, mutation);
     }
 
     void submit(Mutation mutation) throws Exception { nodes.submit(node.address(), SessionId.NONE, 0, mutation); }

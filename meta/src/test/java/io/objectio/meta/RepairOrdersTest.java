@@ -2,6 +2,7 @@ package io.objectio.meta;
 
 import static io.objectio.protocol.meta.RepairReport.Ended.RECALLED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
@@ -20,6 +21,7 @@ import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.meta.RepairTask.CheckedBlob;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -159,5 +161,17 @@ class RepairOrdersTest {
         store.ask(new AdminRequest.RepairControl(RepairAction.PAUSE, 0));
         assertThat(store.refusal(new AdminRequest.RepairObject("photos", "a", Optional.empty())))
                 .isInstanceOfSatisfying(MetaResponse.Failed.class, failed -> assertThat(failed.error()).isEqualTo(MetaError.REPAIR_PAUSED));
+    }
+
+    @Test
+    void whatTheOnlyWorkerHadIsNotShownAsActiveOnceItIsSilent() throws Exception {
+        store.lose(store.putObject(store.createBucket(1, "photos"), "a", 2), 0);
+        store.awaitTask("rm1");
+        AdminRequest active = new AdminRequest.ListRepairs(Optional.of(AdminResponse.RepairState.ACTIVE), "", 10);
+        assertThat(((AdminResponse.RepairsAre) store.ask(active)).repairs()).hasSize(1);
+
+        store.nodes.nanosAhead.set(Duration.ofSeconds(16).toNanos());
+
+        await().untilAsserted(() -> assertThat(((AdminResponse.RepairsAre) store.ask(active)).repairs()).isEmpty());
     }
 }

@@ -2,8 +2,11 @@ package io.objectio.osd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.id.Incarnation;
 import io.objectio.osd.disk.DiskState;
+import io.objectio.osd.report.FakeMeta;
 import io.objectio.osd.store.Shards;
 import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.meta.MetaError;
@@ -13,6 +16,7 @@ import io.objectio.protocol.osd.OsdRequest.DiskFault;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Reason;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -133,6 +137,21 @@ class OsdNodeTest extends OsdNodeFixture {
             }
             passUntil(() -> meta.lastReport(first).filter(report -> report.pace().read() > 0 && report.pace().sync() > 0).isPresent());
             assertThat(meta.lastReport(second).orElseThrow().pace().read()).as("nobody has read there").isZero();
+        }
+    }
+
+    @Test
+    void tellsOfADiskThatIsBackWithoutSuperblocksWhileTheMapStandsStill() throws Exception {
+        meta.map = FakeMeta.map(2, List.of(new DiskRow(first, OSD, disk("a").toString(), Incarnation.of(1, 1),
+                io.objectio.common.cluster.DiskState.AWAY, 5, FailureDomain.ofHost("h"))));
+        Path gone = Files.move(disk("a"), disk("gone"));
+        Files.write(gone.resolve("superblock.a"), new byte[4096]);
+        Files.write(gone.resolve("superblock.b"), new byte[4096]);
+        try (OsdNode _ = start(disk("a"), disk("b"))) {
+            passUntil(() -> meta.heartbeats.size() > 2);
+            Files.move(gone, disk("a"));
+            passUntil(() -> meta.told(Mutation.DiskChanged.class).stream()
+                    .anyMatch(change -> change.disk().equals(first) && change.state() == io.objectio.common.cluster.DiskState.FAILED));
         }
     }
 
