@@ -33,6 +33,7 @@ final class MetaLink {
     <A extends Message> A ask(Message request, Class<A> type, Predicate<A> enough) throws CliFailure {
         CliFailure last = new CliFailure(ErrorCode.NO_CREDENTIALS, "no address of a metadata node is known");
         Optional<A> poor = Optional.empty();
+        Optional<CliFailure> refusal = Optional.empty();
         for (String address : addresses) {
             try {
                 A answer = answer(rpc.call(address, request, timeout).get(), type);
@@ -46,6 +47,11 @@ final class MetaLink {
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof RpcException failure)) {
                     throw new CliFailure(ErrorCode.INTERNAL, "asking " + address + " failed: " + e.getCause(), e);
+                }
+                // A node that is joining knows no account yet.
+                if (failure.code() == RpcException.Code.REFUSED) {
+                    refusal = Optional.of(failure(address, failure));
+                    continue;
                 }
                 last = last.code() == ErrorCode.NO_QUORUM ? last : failure(address, failure);
                 if (failure.code() != RpcException.Code.UNREACHABLE) {
@@ -62,7 +68,8 @@ final class MetaLink {
         if (poor.isPresent()) {
             return poor.get();
         }
-        throw last;
+        boolean admitted = last.code() == ErrorCode.NOT_LEADER || last.code() == ErrorCode.NO_QUORUM;
+        throw admitted ? last : refusal.orElse(last);
     }
 
     private static <A extends Message> A answer(Message answer, Class<A> type) throws CliFailure {

@@ -43,7 +43,8 @@ abstract class ReadCommand implements Callable<Integer> {
         Surroundings around = session.around();
         while (true) {
             int exit = round(every);
-            if (!around.pause().forDuration(every)) {
+            // Java hears no SIGPIPE: after `| head` only the failed write says that nobody reads any more.
+            if (around.out().checkError() || !around.pause().forDuration(every)) {
                 return exit;
             }
             if (!around.terminal()) {

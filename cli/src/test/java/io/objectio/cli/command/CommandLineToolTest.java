@@ -70,6 +70,27 @@ class CommandLineToolTest {
     }
 
     @Test
+    void aNodeThatKnowsNoAccountYetHidesNoOther() {
+        console.store.answer(new AdminRequest.ListOsds(), ONE_OSD).broken("a:1", RpcException.Code.REFUSED);
+        assertThat(console.run("--meta", "a:1,b:1", "osd", "list")).isZero();
+
+        console.store.answer(new AdminRequest.ListOsds(), new MetaResponse.Failed(MetaError.NO_QUORUM, "no leader"));
+        assertThat(console.run("--meta", "b:1,a:1", "osd", "list")).as("another has taken the key").isEqualTo(3);
+
+        console.store.broken("b:1", RpcException.Code.UNREACHABLE);
+        assertThat(console.run("--meta", "a:1,b:1", "osd", "list")).as("none has").isEqualTo(5);
+    }
+
+    @Test
+    void watchEndsWhenNobodyReadsAnyMore() {
+        console.store.answer(new AdminRequest.ListOsds(), ONE_OSD);
+        console.rounds = 3;
+        console.pipeIsClosed = true;
+        assertThat(console.ask("osd", "list", "--watch")).isZero();
+        assertThat(console.pauses).isEmpty();
+    }
+
+    @Test
     void findsTheStoreByFlagEnvironmentAndDefaultDirectory() throws Exception {
         console.environment.clear();
         console.directory = dir;

@@ -19,6 +19,7 @@ final class Console {
     final List<String> typed = new ArrayList<>();
     final List<Duration> pauses = new ArrayList<>();
     boolean terminal;
+    boolean pipeIsClosed;
     int rounds = 1;
     Path directory = Path.of("/nonexistent");
     String out = "";
@@ -28,7 +29,11 @@ final class Console {
     int run(String... words) {
         StringWriter outText = new StringWriter();
         StringWriter errText = new StringWriter();
-        Surroundings around = new Surroundings(new PrintWriter(outText), new PrintWriter(errText), environment, terminal, directory, store,
+        PrintWriter pipe = new PrintWriter(outText);
+        if (pipeIsClosed) {
+            pipe.close();
+        }
+        Surroundings around = new Surroundings(pipe, new PrintWriter(errText), environment, terminal, directory, store,
                 () -> Instant.EPOCH, () -> pauses.stream().mapToLong(Duration::toNanos).sum(), RandomSource.seeded(1), duration -> {
                     pauses.add(duration);
                     return pauses.size() < rounds;
