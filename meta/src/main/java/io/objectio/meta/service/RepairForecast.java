@@ -39,6 +39,7 @@ final class RepairForecast {
     private Optional<Volume> last = Optional.empty();
     /** When the step under way began; a rest begins it anew. */
     private long lastAt;
+    private long reportedAt;
     /** Without another shard by then, repair stands still. */
     private long nextDue;
     private long lastRested;
@@ -72,7 +73,9 @@ final class RepairForecast {
         byteAtTheLimit = brakes.bytesPerSecond() == 0 ? 0 : 1.0 / brakes.bytesPerSecond();
         long rested = brakes.restedNanos();
         double seconds = (now - lastAt) / 1e9;
-        if (last.isEmpty() || (all.shards() == last.get().shards() && seconds > REST_SECONDS)) {
+        boolean nobodyWasThere = (now - reportedAt) / 1e9 > REST_SECONDS;
+        reportedAt = now;
+        if (last.isEmpty() || nobodyWasThere || (all.shards() == last.get().shards() && seconds > REST_SECONDS)) {
             beginStep(all, rested, now);
         } else if (seconds >= STEP_SECONDS && all.shards() > last.get().shards()) {
             Volume more = all.minus(last.get());

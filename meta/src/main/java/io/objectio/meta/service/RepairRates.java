@@ -10,8 +10,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How fast repair goes, out of the workers' own sums: a report that comes twice, late or not at all changes nothing. Times are nanoseconds of a
@@ -43,6 +43,9 @@ final class RepairRates {
     }
 
     private final Map<NodeId, Seen> workers = new HashMap<>();
+    private final Map<NodeId, Long> runBefore = new HashMap<>();
+    /** When two runs of a name were last heard in turn. */
+    private final Map<NodeId, Long> namesakesAt = new HashMap<>();
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final RepairForecast forecast = new RepairForecast();
     private Sums sums = Sums.NONE;
@@ -61,11 +64,13 @@ final class RepairRates {
         idle = true;
     }
 
-    /** A worker that this leader hears of for the first time counts from here on. */
+    /** A worker counts from its first report to this leader on, and anew when that is of another run: it has made nothing before it asked for work. */
     void report(NodeId worker, RepairReport.Figures now, long at) {
         Seen before = workers.put(worker, new Seen(now, at, Optional.empty()));
         if (before != null && before.figures().run() != now.run()) {
-            add(now, null);
+            if (Objects.equals(runBefore.put(worker, before.figures().run()), now.run())) {
+                namesakesAt.put(worker, at);
+            }
         } else if (before != null && now.shards() >= before.figures().shards()) {
             Made made = new Made(at, now.bytesWritten() - before.figures().bytesWritten());
             workers.put(worker, new Seen(now, at, now.shards() > before.figures().shards() ? Optional.of(made) : before.made()));
@@ -83,19 +88,17 @@ final class RepairRates {
         }
     }
 
-    private void add(RepairReport.Figures now, RepairReport.@Nullable Figures before) {
+    private void add(RepairReport.Figures now, RepairReport.Figures before) {
         Map<DiskId, RepairReport.DiskWork> disks = new HashMap<>(sums.disks());
         for (RepairReport.DiskWork work : now.disks()) {
-            RepairReport.DiskWork old = before == null
-                    ? new RepairReport.DiskWork(work.disk(), 0, 0)
-                    : before.disks().stream().filter(one -> one.disk().equals(work.disk())).findFirst()
-                            .orElse(new RepairReport.DiskWork(work.disk(), 0, 0));
+            RepairReport.DiskWork old = before.disks().stream().filter(one -> one.disk().equals(work.disk())).findFirst()
+                    .orElse(new RepairReport.DiskWork(work.disk(), 0, 0));
             disks.merge(work.disk(), new RepairReport.DiskWork(work.disk(), work.shards() - old.shards(), work.bytes() - old.bytes()),
                     (a, b) -> new RepairReport.DiskWork(a.disk(), a.shards() + b.shards(), a.bytes() + b.bytes()));
         }
-        sums = new Sums(sums.shards() + now.shards() - (before == null ? 0 : before.shards()),
-                sums.objects() + now.objects() - (before == null ? 0 : before.objects()),
-                sums.bytes() + now.bytesWritten() - (before == null ? 0 : before.bytesWritten()), Map.copyOf(disks));
+        sums = new Sums(sums.shards() + now.shards() - before.shards(),
+                sums.objects() + now.objects() - before.objects(),
+                sums.bytes() + now.bytesWritten() - before.bytesWritten(), Map.copyOf(disks));
     }
 
     /** queue: objects that lack shards now. When there are some again, completed begins at zero. */
@@ -125,7 +128,10 @@ final class RepairRates {
     int workers(long now) { return alive(now).size(); }
 
     Optional<String> pace(long now) {
-        return alive(now).stream().map(seen -> seen.figures().pace()).filter(pace -> !pace.isEmpty()).findFirst();
+        return namesakesAt.entrySet().stream().filter(heard -> now - heard.getValue() < SILENT.toNanos()).findFirst()
+                .map(heard -> "two repair managers are called " + heard.getKey()
+                        + " and take each other's tasks away: give one another name")
+                .or(() -> alive(now).stream().map(seen -> seen.figures().pace()).filter(pace -> !pace.isEmpty()).findFirst());
     }
 
     private List<Seen> alive(long now) { return workers.values().stream().filter(seen -> now - seen.at() < SILENT.toNanos()).toList(); }

@@ -122,6 +122,34 @@ class RepairRatesTest {
         rates.report(ONE, figures(2, 0), 5 * SECOND);
         rates.report(ONE, figures(2, 3), 6 * SECOND);
         assertThat(rates.completed()).isEqualTo(15);
+        assertThat(rates.pace(6 * SECOND)).hasValue("pace");
+
+        rates.report(ONE, figures(1, 12), 7 * SECOND);
+        rates.report(ONE, figures(2, 3), 8 * SECOND);
+        assertThat(rates.completed()).as("a late one of the first start").isEqualTo(15);
+    }
+
+    @Test
+    void saysThatTwoWorkersHaveOneName() {
+        for (int second = 0; second <= 30; second++) {
+            rates.report(ONE, figures(second < 10 ? second % 2 : 1, 0), second * SECOND);
+            assertThat(rates.pace(second * SECOND).orElseThrow()).as("after %d s", second)
+                    .startsWith(second >= 2 && second < 24 ? "two repair managers are called repair1" : "pace");
+        }
+    }
+
+    @Test
+    @DisplayName("S30: the time in which no worker was there is no part of the ETA")
+    void anAbsenceIsNoSpeed() {
+        for (int second = 0; second <= 30; second++) {
+            rates.report(ONE, figures(1, second * 20L), second * SECOND);
+        }
+        rates.report(ONE, figures(1, 605), 30 * SECOND + SECOND / 4);
+        for (int second = 0; second <= 10; second++) {
+            rates.report(ONE, figures(2, second * 20L), (630 + second) * SECOND);
+        }
+
+        assertThat(rates.etaSeconds(new Volume(1_000, 16_000), 640 * SECOND)).hasValue(50L);
     }
 
     @Test
