@@ -26,6 +26,9 @@ final class CronSchedule implements Schedule {
             throw new IllegalArgumentException("'" + expression + "' is no schedule: " + e.getMessage()
                     + "; five fields are wanted: minute hour day-of-month month day-of-week, for example \"0 3 * * 0\"", e);
         }
+        if (after(Instant.EPOCH).isEmpty()) {
+            throw new IllegalArgumentException("'" + expression + "' is no schedule: no year has such a day");
+        }
     }
 
     @Override

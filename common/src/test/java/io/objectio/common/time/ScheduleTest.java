@@ -33,4 +33,11 @@ class ScheduleTest {
         assertThatThrownBy(() -> Schedule.cron(expression, ZoneOffset.UTC)).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + expression + "' is no schedule").hasMessageContaining("minute hour");
     }
+
+    @Test
+    void refusesADayThatNeverComes() {
+        assertThatThrownBy(() -> Schedule.cron("0 2 30 2 *", ZoneOffset.UTC)).hasMessageContaining("no year has such a day");
+        assertThat(Schedule.cron("0 2 29 2 *", ZoneOffset.UTC).after(Instant.parse("2025-01-01T00:00:00Z")))
+                .contains(Instant.parse("2028-02-29T02:00:00Z"));
+    }
 }
