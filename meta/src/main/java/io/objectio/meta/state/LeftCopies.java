@@ -54,7 +54,8 @@ final class LeftCopies {
                 BlobId blob = KeyReader.at(last, all.length).blob();
                 List<ShardException> exceptions = excepted ? BlobCatalog.exceptions(rows, id, blob) : List.of();
                 Slot now = pg.get().slots().get(slot);
-                boolean spare = ShardHomes.of(exceptions, slot).map(row -> row.elsewhere().filter(at -> there.test(at.disk())).isPresent())
+                boolean spare = ShardHomes.of(exceptions, slot)
+                        .map(row -> row.elsewhere().filter(at -> there.test(at.disk()) && ShardHomes.ofThisLife(rows, at)).isPresent())
                         .orElseGet(() -> there.test(now.home(blob)) || now.previous().filter(there).isPresent());
                 if (spare && !ShardHomes.named(pg.get(), exceptions, slot, disk)) {
                     CondemnedCatalog.condemn(step, new ShardId(id, blob, slot), disk, incarnation);

@@ -32,6 +32,7 @@ final class ShardPlacing {
      * one that may lack it, or is away any                               the row of that place; the other copy is condemned
      * a disk that has it               that one                          no row, where it has become the place of the slot
      *                                  the one that the slot is on       the row of that place; the other copy is condemned
+     *                                  the same, and it is away          STALE
      *                                  any other                         nothing; this copy is condemned
      * </pre>
      *
@@ -59,6 +60,9 @@ final class ShardPlacing {
             if (kept && !home) {
                 condemnUnlessNamed(step, pg, exceptions, shard, command.disk(), command.incarnation());
                 return new MutationAnswer.Done();
+            }
+            if (kept && !SlotMoves.there(rows, command.disk())) {
+                throw new Refusal(MetaError.STALE, "disk " + command.disk() + " is away: " + shard + " stays where it can be read");
             }
             taken(step, command);
             BlobCatalog.setException(step.rows(), pg, shard.blob(), shard.index(), row);

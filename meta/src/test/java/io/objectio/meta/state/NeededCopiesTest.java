@@ -207,4 +207,29 @@ class NeededCopiesTest extends SlotFixture {
     }
 
     private boolean orphanOnC() { return !driver.reading(reader -> reader.orphans(C, List.of(shard(first)), _ -> false)).isEmpty(); }
+
+    @Test
+    void aStandInKeepsItsCopyWhenHomeHasGoneAwaySinceItGotOne() {
+        BlobId blob = put("third", C);
+        away(A);
+
+        assertStale(driver.submitWithout(placed(blob, A)));
+
+        assertThat(exceptions("third")).containsExactly(elsewhere(C));
+        assertThat(condemned(8)).isEmpty();
+    }
+
+    @Test
+    void theEndOfAMoveLeavesTheOldCopyWhereTheStandInWasWiped() {
+        BlobId blob = put("third", B);
+        begin(C);
+        driver.submitWithout(
+                new Mutation.SlotAdvanced(PG, 0, pg().epoch(), C, LIFE, Optional.empty(), blob, List.of(first, second), losses()));
+        wipeB();
+        end();
+        driver.finishTasks();
+
+        assertThat(slot().moving()).isFalse();
+        assertThat(condemned(1)).containsExactly(first, second);
+    }
 }
