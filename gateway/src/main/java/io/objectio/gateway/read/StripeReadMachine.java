@@ -109,10 +109,11 @@ final class StripeReadMachine {
         return !over && shard.inFlight && shard.sending == sending;
     }
 
+    /** Damage is reported after the end, too: a drive retries a bad sector for longer than parity takes. */
     List<ReadAction> answered(int index, long sending, CellAnswer answer, long now) {
         List<ReadAction> out = new ArrayList<>();
         Shard shard = shards.get(index);
-        if (!expects(index, sending)) {
+        if (!shard.inFlight || shard.sending != sending) {
             return out;
         }
         shard.inFlight = false;

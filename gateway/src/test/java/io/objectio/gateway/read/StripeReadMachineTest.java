@@ -174,6 +174,19 @@ class StripeReadMachineTest {
     }
 
     @Test
+    @DisplayName("R9: a drive retries a bad sector for long, and what it says after parity has won is reported all the same")
+    void damageThatIsToldAfterTheEndIsReported() {
+        StripeReadMachine machine = machine(Map.of(0, new CellRange(0, 10)), Set.of(), true);
+        ReadAction.Fetch late = (ReadAction.Fetch) machine.start(0).getFirst();
+        out.addAll(machine.tick(CalmHealth.HEDGE));
+        fetches().forEach(fetch -> machine.answered(fetch.index(), fetch.sending(), CellAnswer.INTACT, CalmHealth.HEDGE));
+        assertThat(machine.over()).isTrue();
+
+        assertThat(machine.answered(0, late.sending(), CellAnswer.CORRUPT, 2 * CalmHealth.HEDGE))
+                .containsExactly(new ReadAction.Report(0, late.disk(), CellAnswer.CORRUPT));
+    }
+
+    @Test
     @DisplayName("S5: a disk that hangs has soon used up the budget, and must not hold each reader until its deadline then")
     void withoutBudgetALateCellIsWaitedForUntilItIsOverdue() {
         StripeReadMachine machine = machine(Map.of(0, new CellRange(0, 10)), Set.of(), false);
