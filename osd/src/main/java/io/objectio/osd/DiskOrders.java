@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -127,7 +128,8 @@ final class DiskOrders implements DiskControl, AutoCloseable {
         if (armed.isEmpty() && !begin(slot.get(), order.fault(), switches.get())) {
             return busy(slot.get().path());
         }
-        Scheduler.Cancellable end = scheduler.schedule(Duration.ofMillis(order.millis()), () -> thread.execute(() -> disarm(order.disk())));
+        Scheduler.Cancellable end = scheduler.schedule(Duration.ofMillis(order.millis()),
+                () -> thread.execute(() -> disarm(order.disk(), disks::openHeldBeside)));
         faults.put(order.disk(), new Fault(slot.get(), order.fault(), end));
         return new DiskControlled(order.disk(), true, "behaves as broken: " + order.fault());
     }
@@ -145,7 +147,7 @@ final class DiskOrders implements DiskControl, AutoCloseable {
         return true;
     }
 
-    private void disarm(DiskId disk) {
+    private void disarm(DiskId disk, Consumer<DiskSlot> open) {
         Fault fault = faults.remove(disk);
         if (fault == null) {
             return;
@@ -153,7 +155,7 @@ final class DiskOrders implements DiskControl, AutoCloseable {
         fault.end().cancel();
         log.info("fault switch is over osd={} disk={} fault={}", osd, disk, fault.kind());
         if (fault.kind().closes()) {
-            disks.openHeld(fault.slot());
+            open.accept(fault.slot());
         } else {
             // One that failed meanwhile is asked again by itself, and compared.
             switches.ifPresent(io -> io.switchOff(fault.slot().path()));
@@ -235,7 +237,7 @@ final class DiskOrders implements DiskControl, AutoCloseable {
             return new DiskControlled(order.disk(), true, "its OSD does not have it open");
         }
         DiskSlot slot = known.get();
-        disarm(order.disk());
+        disarm(order.disk(), DiskSlot::kept);
         if (!held(slot)) {
             return busy(slot.path());
         }

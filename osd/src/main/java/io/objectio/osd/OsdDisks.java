@@ -381,6 +381,11 @@ final class OsdDisks implements Disks, AutoCloseable {
         open(slot);
     }
 
+    /** The same on a thread of its own: the disk may hang, or have a long log. */
+    void openHeldBeside(DiskSlot slot) {
+        beside(slot, () -> openHeld(slot));
+    }
+
     /** Closes every store, side by side, also those that are being opened; what hangs is left behind after that time. */
     void close(Duration patience) throws InterruptedException {
         closed = true;

@@ -178,4 +178,19 @@ class FaultSwitchesTest extends OsdNodeFixture {
             assertThat(state(node, 0)).isEqualTo(DiskState.HEALTHY);
         }
     }
+
+    @Test
+    void aDiskThatReallyHangsAfterItsDrillHoldsUpNoOther() throws Exception {
+        try (OsdNode node = startWithSwitches()) {
+            assertThat(fault(node, first, 5_000)).matches(DiskControlled::done);
+            assertThat(fault(node, second, 10_000)).matches(DiskControlled::done);
+            files.switchOn(disk("a"), DiskFault.HANG);
+
+            passUntil(() -> state(node, 1) == DiskState.HEALTHY);
+
+            assertThat(state(node, 0)).isNotEqualTo(DiskState.HEALTHY);
+            files.switchOff(disk("a"));
+            passUntil(() -> state(node, 0) == DiskState.HEALTHY);
+        }
+    }
 }
