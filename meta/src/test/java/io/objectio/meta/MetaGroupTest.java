@@ -64,7 +64,7 @@ class MetaGroupTest {
             configs.add(new MetaConfig(peer, directory.resolve(peer.node().name()),
                     new RaftMemberConfig.Begin.AsGroup(peers, Optional.of(group)), Optional.of(cluster), Optional.empty(), "127.0.0.1",
                     port,
-                    timeouts, Optional.empty(), MetaServiceConfig.DEFAULT, 32L << 20, List.of()));
+                    timeouts, Optional.empty(), MetaServiceConfig.DEFAULT.withFaultSwitches(true), 32L << 20, List.of()));
             nodes.add(fixture.start(configs.getLast()));
         }
         for (NodeFixture.Node node : nodes) {
@@ -125,6 +125,20 @@ class MetaGroupTest {
         await("both have applied the same and have the same digest",
                 this::haveOneDigest);
         assertThat(verifyRows()).as("with one of them down").isEmpty();
+    }
+
+    @Test
+    @DisplayName("S80: a second partition takes the place of the first on both sides of the cut")
+    void aPartitionCanBeCutShort() throws Exception {
+        NodeFixture.Node leader = leader();
+        int follower = (nodes.indexOf(leader) + 1) % nodes.size();
+        for (long millis : List.of(600_000L, 1L)) {
+            assertThat(fixture.ask(leader.address(), new AdminRequest.TestPartition(List.of(configs.get(follower).node()), millis)))
+                    .isInstanceOfSatisfying(AdminResponse.GroupChanged.class, answer -> assertThat(answer.done()).isTrue());
+        }
+        await("it is heard again",
+                () -> leader.rpc().call(nodes.get(follower).address(), new AdminRequest.GetMetaStatus(), Duration.ofSeconds(5))
+                        .handle((_, failure) -> failure == null).join());
     }
 
     @Test

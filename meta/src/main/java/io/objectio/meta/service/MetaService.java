@@ -199,7 +199,9 @@ public final class MetaService implements RpcHandler, AutoCloseable {
 
     @Override
     public CompletionStage<Message> handle(Message request, RpcPeer peer) {
-        if (peer.role() == RpcPeer.Role.META && metaLog.member().partition().separates(peer.name())) {
+        // The order for another cut has to reach both sides of this one.
+        if (peer.role() == RpcPeer.Role.META && metaLog.member().partition().separates(peer.name())
+                && !(request instanceof AdminRequest.TestPartition)) {
             request.payload().release();
             return CompletableFuture.failedFuture(new RpcException(RpcException.Code.UNREACHABLE, "cut off for a drill"));
         }
