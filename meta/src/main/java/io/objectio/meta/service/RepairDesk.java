@@ -5,7 +5,6 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.PgId;
-import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RepairSettings;
@@ -21,9 +20,7 @@ import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.meta.RepairTask.CheckedBlob;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,23 +47,14 @@ final class RepairDesk {
     private static final Logger log = LoggerFactory.getLogger(RepairDesk.class);
     /** The candidates are looked up anew after this: a worker asks several times a second. */
     private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(200).toNanos();
-    private static final int CHECK_BLOBS = FindingChecks.MAX_BLOBS;
     private static final int MAX_TASKS = 64;
 
     private final LongSupplier currentTerm;
-    private final Function<Command, CompletableFuture<MutationAnswer>> submit;
-    private final Executor afterAnswer;
     private final StateCache cache;
     private final Ticker ticker;
     private final RepairLeases leases = new RepairLeases();
-    private final RepairHints hints = new RepairHints();
-    private final OpenFindings open = new OpenFindings();
-    private final FindingChecks findings = new FindingChecks(hints, open);
-    private final DamagedShards damaged = new DamagedShards();
+    private final CheckDesk checks;
     private final RepairRates rates = new RepairRates();
-    private final Deque<RepairChecks.Asked> asked = new ArrayDeque<>();
-    private final Map<Long, RepairChecks> checks = new HashMap<>();
-    private final PassesUnderWay passes = new PassesUnderWay();
     private final Map<RepairOrder.Work, Long> firstSeen = new HashMap<>();
     private List<RepairOrder.Candidate> candidates = List.of();
     private Optional<Epoch> lookedAtEpoch = Optional.empty();
@@ -76,18 +63,17 @@ final class RepairDesk {
     private long queueOfRows;
     private long term = -1;
     private int lastShape;
-    private long lastChecks;
-    private boolean keeping;
 
     /** submit: to the log; afterAnswer: may wait for the lock. */
     RepairDesk(LongSupplier currentTerm, Function<Command, CompletableFuture<MutationAnswer>> submit, Executor afterAnswer,
             StateCache cache, Ticker ticker) {
         this.currentTerm = currentTerm;
-        this.submit = submit;
-        this.afterAnswer = afterAnswer;
+        this.checks = new CheckDesk(leases, cache, submit, task -> afterAnswer.execute(() -> locked(task)));
         this.cache = cache;
         this.ticker = ticker;
     }
+
+    private synchronized void locked(Runnable task) { task.run(); }
 
     /** Takes a worker's report and gives it work. */
     synchronized MetaResponse.RepairLeased lease(MetaReader reader, MetaRequest.LeaseRepair request) {
@@ -100,13 +86,9 @@ final class RepairDesk {
         expire(reader);
         RepairSettings settings = reader.repairSettings();
         rates.limitIs(settings.bytesPerSecond());
-        keepPasses(settings, now);
+        checks.keepPasses(settings, now);
         ClusterMap map = look(reader, now);
-        if (damaged.due(now)) {
-            hints.addAgain(damaged.toTryAgain(reader, map, now));
-            DamagedShards.outdated(reader, map).ifPresent(moved -> keep(moved, List.of()));
-        }
-        findings.again(map, open.wake(map, now));
+        checks.wake(reader, map, now);
         List<RepairTask> tasks = settings.paused()
                 ? List.of()
                 : grant(reader, map, settings, request.worker(), Math.clamp(request.want(), 0, MAX_TASKS), now);
@@ -138,20 +120,13 @@ final class RepairDesk {
 
     synchronized int findings(ClusterMap map, List<Finding> found) {
         reign();
-        return findings.report(map, found);
+        return checks.report(map, found);
     }
 
     /** Has a worker look at these blobs before anything else. */
     synchronized CompletableFuture<List<RepairReport.Shard>> check(List<CheckedBlob> blobs) {
         reign();
-        List<CompletableFuture<List<RepairReport.Shard>>> answers = new ArrayList<>();
-        for (int from = 0; from < blobs.size(); from += CHECK_BLOBS) {
-            CompletableFuture<List<RepairReport.Shard>> answer = new CompletableFuture<>();
-            asked.add(new RepairChecks.Asked(blobs.subList(from, Math.min(blobs.size(), from + CHECK_BLOBS)), List.of(), answer));
-            answers.add(answer);
-        }
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> answers.stream().flatMap(answer -> answer.join().stream()).toList());
+        return checks.ask(blobs);
     }
 
     // ---- figures for operators
@@ -160,10 +135,10 @@ final class RepairDesk {
     synchronized int workers() { return rates.workers(ticker.nanos()); }
 
     synchronized List<Finding> openFindings() {
-        if (open.size() > 0) {
+        if (checks.open().size() > 0) {
             reign();
         }
-        return open.all();
+        return checks.open().all();
     }
 
     /** What people are told is missing, judged by that map. Reads the rows of each open finding, outside the lock. */
@@ -190,17 +165,16 @@ final class RepairDesk {
         }
         Map<RepairOrder.Work, String> waiting = new HashMap<>();
         candidates.forEach(candidate -> whyItWaits(candidate, now).ifPresent(why -> waiting.put(candidate.work(), why)));
-        Set<PgId> checked = checks.values().stream().filter(RepairChecks.Hinted.class::isInstance).flatMap(one -> one.blobs().stream())
-                .map(CheckedBlob::pg).collect(Collectors.toSet());
-        return new View(candidates, active, waiting, open.size(), open.whyResting(), rates.workers(now), rates.inFlight(now),
-                rates.completed(), checked, rates.pace(now), rates.speed(now), passes.all(reader.repairSettings()));
+        return new View(candidates, active, waiting, checks.open().size(), checks.open().whyResting(), rates.workers(now),
+                rates.inFlight(now),
+                rates.completed(), checks.groupsOfFindings(), rates.pace(now), rates.speed(now), checks.passes(reader.repairSettings()));
     }
 
     /** Empty while nothing goes on: then there is no end in sight. */
     synchronized Optional<Long> etaSeconds(Volume left) {
         long now = ticker.nanos();
         boolean allWait = candidates.stream().allMatch(one -> whyItWaits(one, now).isPresent());
-        return allWait && checks.isEmpty() && hints.size() == 0 ? Optional.empty() : rates.etaSeconds(left, now);
+        return allWait && checks.idle() ? Optional.empty() : rates.etaSeconds(left, now);
     }
 
     /** Objects that lack shards and that k good ones are known of. */
@@ -227,14 +201,7 @@ final class RepairDesk {
             term = current;
             leases.begin(term);
             rates.begin();
-            hints.clear();
-            open.clear();
-            damaged.clear();
-            Stream.concat(asked.stream(), checks.values().stream()).filter(RepairChecks.Asked.class::isInstance)
-                    .forEach(one -> ((RepairChecks.Asked) one).answer().cancel(false));
-            asked.clear();
             checks.clear();
-            passes.clear();
             firstSeen.clear();
             lookedAt = Long.MIN_VALUE;
         }
@@ -261,8 +228,8 @@ final class RepairDesk {
             queueOfRows = map.pgs().stream().mapToLong(group -> queue(group, losses.getOrDefault(group.id(), List.of()))).sum();
         }
         // A finding may be out of date: only real damage begins a new count.
-        boolean mending = !rates.idle() || open.oldest(CHECK_BLOBS).anyMatch(finding -> reader.concerns(map, finding));
-        rates.queueIs(queueOfRows + (mending ? open.size() : 0));
+        boolean mending = !rates.idle() || checks.open().oldest(FindingChecks.MAX_BLOBS).anyMatch(finding -> reader.concerns(map, finding));
+        rates.queueIs(queueOfRows + (mending ? checks.open().size() : 0));
         return map;
     }
 
@@ -272,7 +239,7 @@ final class RepairDesk {
         if (shape != lastShape) {
             lastShape = shape;
             leases.tryAll();
-            findings.hurry(map, open.all());
+            checks.hurry(map);
         }
     }
 
@@ -283,8 +250,8 @@ final class RepairDesk {
 
     private List<RepairTask> grant(MetaReader reader, ClusterMap map, RepairSettings settings, NodeId worker, int want, long now) {
         List<RepairTask> tasks = new ArrayList<>();
-        while (tasks.size() < want && !asked.isEmpty()) {
-            tasks.add(checkTask(asked.remove(), worker, RepairTask.Check.ASKED, now));
+        while (tasks.size() < want && checks.hasAsked()) {
+            tasks.add(checks.ofAsked(worker, now));
         }
         Set<RepairOrder.Candidate> leftOver = RepairOrder.leftOver(map, candidates, candidate -> whyItWaits(candidate, now).isPresent());
         for (RepairOrder.Candidate candidate : candidates) {
@@ -292,19 +259,19 @@ final class RepairDesk {
                 return tasks;
             }
             // A doubted shard is as good as gone: it comes before whatever can lose more than its blob.
-            if (hints.size() > 0 && candidate.spares() >= 1) {
-                tasks.add(ofFindings(reader, map, worker, now));
+            if (checks.hasFindings() && candidate.spares() >= 1) {
+                tasks.add(checks.ofFindings(reader, map, worker, rates.limitFor(worker, now), now));
             }
             if (tasks.size() < want && !leftOver.contains(candidate)) {
                 ofGroup(candidate, worker, now).ifPresent(tasks::add);
             }
         }
-        while (tasks.size() < want && hints.size() > 0) {
-            tasks.add(ofFindings(reader, map, worker, now));
+        while (tasks.size() < want && checks.hasFindings()) {
+            tasks.add(checks.ofFindings(reader, map, worker, rates.limitFor(worker, now), now));
         }
         for (RepairSettings.Pass pass : settings.passes()) {
             if (tasks.size() < want) {
-                ofPass(reader, map, pass, now).ifPresent(slice -> tasks.add(checkTask(slice, worker, RepairTask.Check.OF_PASS, now)));
+                checks.ofPass(reader, map, pass, worker, now).ifPresent(tasks::add);
             }
         }
         for (RepairOrder.Candidate candidate : leftOver) {
@@ -322,30 +289,11 @@ final class RepairDesk {
                 : Optional.empty();
     }
 
-    private RepairTask ofFindings(MetaReader reader, ClusterMap map, NodeId worker, long now) {
-        FindingChecks.Batch batch = findings.next(reader, map, rates.limitFor(worker, now));
-        return checkTask(new RepairChecks.Hinted(batch.blobs()), worker, batch.spares(), now);
-    }
-
     private static RepairTask task(long lease, RepairOrder.Candidate candidate) {
         return switch (candidate.work()) {
             case RepairOrder.Work.Move(var pg) -> new RepairTask.Move(lease, candidate.spares(), pg);
             case RepairOrder.Work.Exceptions(var pg, var gone) -> new RepairTask.Exceptions(lease, candidate.spares(), pg, gone);
         };
-    }
-
-    private RepairTask checkTask(RepairChecks what, NodeId worker, int spares, long now) {
-        long number = ++lastChecks;
-        checks.put(number, what);
-        long lease = leases.grant(new RepairLeases.Subject.Checks(number), worker, now).id();
-        return new RepairTask.Check(lease, spares, what.blobs());
-    }
-
-    /** The pass's next slice, unless one is under way. */
-    private Optional<RepairChecks> ofPass(MetaReader reader, ClusterMap map, RepairSettings.Pass pass, long now) {
-        boolean underWay = checks.values().stream()
-                .anyMatch(one -> one instanceof RepairChecks.OfPass(var other, var _) && other.number() == pass.number());
-        return underWay ? Optional.empty() : passes.next(reader, map, pass, now).map(slice -> new RepairChecks.OfPass(pass, slice));
     }
 
     private void end(MetaReader reader, RepairReport.Ended ended, NodeId worker, long now) {
@@ -363,79 +311,14 @@ final class RepairDesk {
                     log.info("repair waits work={} worker={} cause=\"{}\"", work, worker, ended.cause());
                 }
             }
-            case RepairLeases.Subject.Checks(var number) -> Optional.ofNullable(checks.remove(number))
-                    .ifPresent(what -> checked(reader, what, ended, now));
+            case RepairLeases.Subject.Checks(var number) -> checks.end(reader, number, ended, now);
         }
-    }
-
-    private void checked(MetaReader reader, RepairChecks what, RepairReport.Ended ended, long now) {
-        Set<ShardId> done = new HashSet<>();
-        ended.shards().stream().filter(RepairReport.Shard::good).map(RepairReport.Shard::id).forEach(done::add);
-        if (ended.progress()) {
-            what.blobs().forEach(blob -> done.addAll(blob.shards()));
-        }
-        List<ShardId> unlisted = ended.shards().stream().filter(RepairReport.Shard::lasting).map(RepairReport.Shard::id)
-                .filter(shard -> done.contains(shard) && !reader.isDamaged(shard)).toList();
-        done.stream().filter(shard -> !unlisted.contains(shard)).forEach(open::settle);
-        unlisted.forEach(shard -> open.rest(shard, "too few good shards, and not yet on the list of the unrepairable", now));
-        DamagedShards.news(reader, ended.shards()).ifPresent(news -> keep(news, news.found().isEmpty() ? List.of() : unlisted));
-        switch (what) {
-            case RepairChecks.Hinted(var blobs) -> {
-                blobs.stream().filter(blob -> done.containsAll(blob.shards())).forEach(hints::forgetTries);
-                List<CheckedBlob> left = blobs.stream().filter(blob -> !done.containsAll(blob.shards())).toList();
-                if (ended.recalled()) {
-                    left.forEach(blob -> findings.again(cache.map(reader), blob.shards()));
-                } else {
-                    findings.failed(cache.map(reader), left, ended.cause(), now);
-                }
-            }
-            case RepairChecks.Asked one when ended.recalled() && !reader.repairSettings().paused() ->
-                asked.addFirst(one.rest(ended.shards()));
-            case RepairChecks.Asked one -> one.complete(ended.shards());
-            case RepairChecks.OfPass(var pass, var slice) -> passes.looked(pass, slice, ended, now);
-        }
-    }
-
-    private synchronized void settle(List<ShardId> shards) { shards.forEach(open::settle); }
-
-    /** The findings that are done count until the rows have taken over. No thread of Raft waits for the lock. */
-    private void keep(Command.KeepDamaged news, List<ShardId> done) {
-        var _ = submit.apply(news).whenCompleteAsync((answer, failure) -> {
-            if (answer instanceof MutationAnswer.Done) {
-                settle(done);
-            } else {
-                log.warn("what was found damaged is not kept, its findings stay open shards={} reason={}", news.found().size(),
-                        failure == null ? answer : failure.getMessage());
-            }
-        }, afterAnswer);
     }
 
     /** What was leased and is not being worked on is there for others. */
     private void takeBack(MetaReader reader, RepairLeases.Lease lease) {
         if (lease.subject() instanceof RepairLeases.Subject.Checks(var number)) {
-            Optional.ofNullable(checks.remove(number)).ifPresent(what -> {
-                switch (what) {
-                    case RepairChecks.Hinted(var blobs) -> findings.failed(cache.map(reader), blobs, "worker silent", ticker.nanos());
-                    case RepairChecks.Asked one -> asked.addFirst(one);
-                    case RepairChecks.OfPass _ -> log.debug("the pass goes on from its cursor");
-                }
-            });
-        }
-    }
-
-    private void keepPasses(RepairSettings settings, long now) {
-        if (!keeping) {
-            passes.toKeep(settings, now).ifPresent(kept -> {
-                keeping = true;
-                var _ = submit.apply(new Command.SetRepair(kept)).whenComplete((_, failure) -> kept(failure));
-            });
-        }
-    }
-
-    private synchronized void kept(@org.jspecify.annotations.Nullable Throwable failure) {
-        keeping = false;
-        if (failure != null) {
-            log.info("the cursors of repair passes were not kept, tried again soon reason={}", String.valueOf(failure.getMessage()));
+            checks.takeBack(reader, number, ticker.nanos());
         }
     }
 }
