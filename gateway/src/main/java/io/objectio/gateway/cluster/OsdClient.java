@@ -124,7 +124,8 @@ public final class OsdClient implements DiskHealth {
             if (response != null) {
                 line.answered(number);
             }
-            if (RpcException.causeOf(failure) instanceof RpcException lost && lost.code() == RpcException.Code.UNREACHABLE) {
+            if (RpcException.causeOf(failure) instanceof RpcException lost
+                    && (lost.code() == RpcException.Code.UNREACHABLE || lost.code() == RpcException.Code.REFUSED)) {
                 line.broke(now + SUSPECT_NANOS);
             }
             if (write) {

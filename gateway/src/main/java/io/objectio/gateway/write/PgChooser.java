@@ -163,15 +163,18 @@ public final class PgChooser {
         PgRow pg = choice.pg();
         SpreadBound bound = SpreadBound.of(map.disks(), pg.scheme());
         long answering = pg.slots().stream().map(Slot::current).filter(disk -> map.writable(disk) && !health.suspect(disk)).count();
-        return within(bound, pg, map, health)
-                .or(() -> answering < pg.scheme().ackShards()
-                        ? within(bound.loosened(), pg, map, health)
-                        : Optional.empty())
-                .orElse(choice);
+        Optional<Choice> best = within(bound, pg, map, disk -> serves(disk, health));
+        if (answering >= pg.scheme().ackShards()) {
+            return best.orElse(choice);
+        }
+        // Slow disks come last, but before no write.
+        return best.or(() -> within(bound.loosened(), pg, map, disk -> serves(disk, health)))
+                .or(() -> within(bound, pg, map, disk -> !health.suspect(disk)))
+                .or(() -> within(bound.loosened(), pg, map, disk -> !health.suspect(disk))).orElse(choice);
     }
 
-    private Optional<Choice> within(SpreadBound bound, PgRow pg, ClusterMap map, DiskHealth health) {
-        List<DiskRow> serving = map.disks().stream().filter(disk -> map.writable(disk.id()) && serves(disk.id(), health)).toList();
+    private Optional<Choice> within(SpreadBound bound, PgRow pg, ClusterMap map, Predicate<DiskId> usable) {
+        List<DiskRow> serving = map.disks().stream().filter(disk -> map.writable(disk.id()) && usable.test(disk.id())).toList();
         List<DiskId> own = pg.slots().stream().map(Slot::current).toList();
         List<DiskRow> used = new ArrayList<>(serving.stream().filter(disk -> own.contains(disk.id())).toList());
         Set<Integer> absent = new HashSet<>();

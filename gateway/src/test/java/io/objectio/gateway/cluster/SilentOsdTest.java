@@ -155,4 +155,10 @@ class SilentOsdTest {
         read(SILENT).complete(ANSWER);
         assertThat(osds.suspect(NEIGHBOUR)).isFalse();
     }
+
+    @Test
+    void anOsdThatRefusesTheHandshakeDoesSoForAllItsDisks() {
+        write(SILENT).completeExceptionally(new RpcException(RpcException.Code.REFUSED, "certificate has expired"));
+        assertThat(List.of(SILENT, NEIGHBOUR, OTHER)).filteredOn(osds::suspect).containsExactly(SILENT, NEIGHBOUR);
+    }
 }

@@ -226,6 +226,16 @@ class PgChooserTest {
     }
 
     @Test
+    @DisplayName("S3: without one of three hosts, slow disks of the others stand in where too few are left")
+    void slowDisksStandInRatherThanNone() {
+        ofHostAmongThree(1).forEach(disk -> health.suspect(disk, "test"));
+        health.slowToWrite.addAll(ofHostAmongThree(2).subList(0, 3));
+        for (int i = 0; i < 50; i++) {
+            assertThat(choose(hosts(3)).standIns().values()).map(disk -> disk.low() % 3).containsExactlyInAnyOrder(0L, 2L);
+        }
+    }
+
+    @Test
     void hostThatIsOnlySlowIsNoReasonToCrowdTheOthers() {
         health.slowToWrite.addAll(ofHostAmongThree(1));
         assertThat(choose(hosts(3)).standIns()).isEmpty();
