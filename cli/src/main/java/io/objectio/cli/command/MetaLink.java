@@ -17,6 +17,8 @@ final class MetaLink {
     private final Rpc rpc;
     private final List<String> addresses;
     private final Duration timeout;
+    /** Where the next question begins: behind a node that has left one unanswered. */
+    private int first;
 
     MetaLink(Rpc rpc, List<String> addresses, Duration timeout) {
         this.rpc = rpc;
@@ -34,7 +36,8 @@ final class MetaLink {
         CliFailure last = new CliFailure(ErrorCode.NO_CREDENTIALS, "no address of a metadata node is known");
         Optional<A> poor = Optional.empty();
         Optional<CliFailure> refusal = Optional.empty();
-        for (String address : addresses) {
+        for (int number = first; number < first + addresses.size(); number++) {
+            String address = addresses.get(number % addresses.size());
             try {
                 A answer = answer(rpc.call(address, request, timeout).get(), type);
                 if (enough.test(answer)) {
@@ -55,6 +58,7 @@ final class MetaLink {
                 }
                 last = last.code() == ErrorCode.NO_QUORUM ? last : failure(address, failure);
                 if (failure.code() != RpcException.Code.UNREACHABLE) {
+                    first = (number + 1) % addresses.size();
                     throw last;
                 }
             } catch (CliFailure failure) {

@@ -19,6 +19,7 @@ final class FakeStore implements Connector, Rpc {
     final List<Message> requests = new ArrayList<>();
     final List<Credentials> connections = new ArrayList<>();
     int open;
+    private int callsBeforeBroken;
 
     FakeStore answer(Message request, Message... inOrder) {
         answers.put(request, new ArrayList<>(List.of(inOrder)));
@@ -28,6 +29,11 @@ final class FakeStore implements Connector, Rpc {
     FakeStore broken(String address, RpcException.Code code) {
         broken.put(address, code);
         return this;
+    }
+
+    FakeStore brokenAfter(int calls, String address, RpcException.Code code) {
+        callsBeforeBroken = calls;
+        return broken(address, code);
     }
 
     @Override
@@ -42,7 +48,7 @@ final class FakeStore implements Connector, Rpc {
         asked.add(address);
         requests.add(request);
         RpcException.Code code = broken.get(address);
-        if (code != null) {
+        if (code != null && --callsBeforeBroken < 0) {
             return CompletableFuture.failedFuture(new RpcException(code, "canned failure of " + address));
         }
         List<Message> left = answers.get(request);

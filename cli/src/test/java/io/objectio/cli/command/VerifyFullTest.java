@@ -6,6 +6,7 @@ import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -117,5 +118,15 @@ class VerifyFullTest {
 
         assertThat(console.ask("verify", "--full")).isEqualTo(8);
         assertThat(console.out).contains("Unnamed:     3 shards", "removed by themselves", "objectio-cli gc status");
+    }
+
+    @Test
+    void goesOnWithAnotherNodeWhenTheFirstFreezes() {
+        console.store.answer(new AdminRequest.VerifyFull(""), page("a", false, 1, 0, 0))
+                .answer(new AdminRequest.VerifyFull("a"), page("", true, 19, 0, 0)).brokenAfter(1, "a:1", RpcException.Code.DEADLINE);
+        console.rounds = 5;
+
+        assertThat(console.run("--meta", "a:1,b:1", "verify", "--full")).isZero();
+        assertThat(console.store.asked).containsExactly("a:1", "a:1", "b:1");
     }
 }
