@@ -21,7 +21,6 @@ import io.objectio.meta.store.RocksRowStore;
 import io.objectio.meta.store.RowStore;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
-import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MutationAnswer;
@@ -104,10 +103,7 @@ class MetaGroupTest {
 
         NodeFixture.Node follower = nodes.stream().filter(node -> !node.equals(first)).findFirst().orElseThrow();
         assertThat(fixture.ask(follower.address(), new MetaRequest.GetBucket("photos"))).as("a follower answers no read")
-                .isInstanceOfSatisfying(MetaResponse.Failed.class, failed -> {
-                    assertThat(failed.error()).isEqualTo(MetaError.NOT_LEADER);
-                    assertThat(failed.message()).contains(first.address().substring("local:".length()));
-                });
+                .isEqualTo(new MetaResponse.LeaderIs(first.address()));
         AdminResponse.MetaStatus status = (AdminResponse.MetaStatus) fixture.ask(follower.address(), new AdminRequest.GetMetaStatus());
         assertThat(status.members()).as("asked of a follower").hasSize(3).allMatch(AdminResponse.Member::healthy);
         assertThat(status.members()).filteredOn(AdminResponse.Member::leader).hasSize(1);

@@ -1,6 +1,7 @@
 package io.objectio.gateway.cluster;
 
 import io.objectio.common.time.Ticker;
+import io.objectio.protocol.client.MetaAddresses;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -36,18 +37,15 @@ final class MetaChannel {
     record Reply(MetaResponse response, boolean indeterminateBefore, long askedNanos) {}
 
     private final Rpc rpc;
-    private final List<String> addresses;
+    private final MetaAddresses addresses;
     private final Ticker ticker;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile int first;
 
     MetaChannel(Rpc rpc, List<String> addresses, Ticker ticker) {
         this.rpc = rpc;
-        this.addresses = List.copyOf(addresses);
+        this.addresses = new MetaAddresses(addresses);
         this.ticker = ticker;
-        if (addresses.isEmpty()) {
-            throw new IllegalArgumentException("a gateway needs the address of a meta node");
-        }
     }
 
     /** The request is repeated as it is, so it is one that may be. extra: how long the answer may be held back on purpose. */
@@ -98,12 +96,16 @@ final class MetaChannel {
                         answer.payload().release();
                         throw new MetaUnavailableException(address + " answered with " + answer.getClass().getSimpleName());
                     }
-                    if (!(response instanceof MetaResponse.Failed(var error, var message)) || !ELSEWHERE.contains(error)) {
+                    if (response instanceof MetaResponse.LeaderIs leader) {
+                        addresses.learn(leader);
+                        why = address + ": the leader is at " + leader.address();
+                    } else if (response instanceof MetaResponse.Failed(var error, var message) && ELSEWHERE.contains(error)) {
+                        why = address + " " + error + ": " + message;
+                        indeterminate |= error == MetaError.INDETERMINATE;
+                    } else {
                         first = response instanceof MetaResponse.Failed ? first : ended.get().member();
                         return new Reply(response, indeterminate || !open.none(), ended.get().askedNanos());
                     }
-                    why = address + " " + error + ": " + message;
-                    indeterminate |= error == MetaError.INDETERMINATE;
                 } catch (ExecutionException e) {
                     why = address + ": " + e.getCause();
                     indeterminate |= !(e.getCause() instanceof RpcException rpcFailure) || rpcFailure.code().mayHaveHappened();

@@ -93,7 +93,7 @@ final class AdminService implements AutoCloseable {
         if (request instanceof AdminRequest.GetMetaStatus && peer.role() != RpcPeer.Role.META && !metaLog.member().status().leading()) {
             return groupReport.asked();
         }
-        Optional<String> leader = leaderElsewhere();
+        Optional<String> leader = metaLog.leaderElsewhere();
         if (leader.isPresent() && peer.role() != RpcPeer.Role.META) {
             return rpc.call(leader.get(), request, FORWARD_DEADLINE)
                     .exceptionally(failure -> new MetaResponse.Failed(MetaError.NO_QUORUM,
@@ -113,14 +113,6 @@ final class AdminService implements AutoCloseable {
     }
 
     /** Where the leader answers, if it is another node whose address is known. */
-    private Optional<String> leaderElsewhere() {
-        GroupStatus status = metaLog.member().status();
-        return status.leading()
-                ? Optional.empty()
-                : status.members().stream().filter(GroupStatus.Member::leader).map(GroupStatus.Member::rpcAddress)
-                        .filter(address -> !address.isEmpty()).findFirst();
-    }
-
     private Message answer(AdminRequest request) throws InterruptedException {
         return switch (request) {
             case AdminRequest.ListOsds _ -> reads.view(reader -> new AdminResponse.OsdsAre(osds(cache.map(reader)))).join();

@@ -101,9 +101,9 @@ final class Heartbeats {
 
     private boolean silent(long sinceNanos, long now) { return now - sinceNanos > timeout.toNanos(); }
 
-    /** The middle of all disks that were heard of; unknown where fewer than four have done enough to say. */
-    synchronized DiskPace pace() {
-        List<DiskPace> all = heard.values().stream().flatMap(one -> one.disks().stream()).map(DiskReport::pace).toList();
+    /** The middle of all disks whose OSDs are not silent; unknown where fewer than four have done enough to say. */
+    synchronized DiskPace pace(long now) {
+        List<DiskPace> all = reportsNow(now).stream().map(DiskReport::pace).toList();
         return new DiskPace(middle(all.stream().mapToInt(DiskPace::read)), middle(all.stream().mapToInt(DiskPace::sync)));
     }
 

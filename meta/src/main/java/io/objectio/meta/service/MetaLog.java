@@ -7,6 +7,7 @@ import io.objectio.meta.command.Command;
 import io.objectio.meta.command.CommandLimits;
 import io.objectio.meta.command.LogCommand;
 import io.objectio.meta.command.LogEntryCodec;
+import io.objectio.meta.raft.GroupStatus;
 import io.objectio.meta.raft.ProposalFailed;
 import io.objectio.meta.raft.RaftMember;
 import io.objectio.meta.state.MetaReader;
@@ -85,6 +86,15 @@ final class MetaLog {
 
     /** Of the median of the members'. */
     Duration clockAhead() { return clock.ahead(); }
+
+    /** Where the leader answers, if that is known and another node. */
+    Optional<String> leaderElsewhere() {
+        GroupStatus status = member.status();
+        return status.leading()
+                ? Optional.empty()
+                : status.members().stream().filter(GroupStatus.Member::leader).map(GroupStatus.Member::rpcAddress)
+                        .filter(address -> !address.isEmpty()).findFirst();
+    }
 
     MetaReader read() { return replica.read(); }
 

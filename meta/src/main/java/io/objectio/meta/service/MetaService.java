@@ -206,7 +206,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
             return CompletableFuture.failedFuture(new RpcException(RpcException.Code.UNREACHABLE, "cut off for a drill"));
         }
         return switch (request) {
-            case MetaRequest asked when Permissions.allowed(asked, peer.role()) -> handle(asked).thenApply(Function.identity());
+            case MetaRequest asked when Permissions.allowed(asked, peer.role()) ->
+                handle(asked).thenApply(answer -> withLeader(answer, peer));
             case AdminRequest asked when Permissions.allowed(asked, peer.role(), cache.account(peer.name())) ->
                 admin.handle(asked, peer).thenApply(Function.identity());
             case MetaRequest asked -> notAllowed(asked, peer);
@@ -214,6 +215,14 @@ public final class MetaService implements RpcHandler, AutoCloseable {
             default -> CompletableFuture.completedFuture(new MetaResponse.Failed(MetaError.BAD_REQUEST,
                     "the metadata service does not answer " + request.getClass().getSimpleName()));
         };
+    }
+
+    /** A daemon's file may be older than the node that leads. */
+    private Message withLeader(MetaResponse answer, RpcPeer peer) {
+        boolean daemon = peer.role() != RpcPeer.Role.META && peer.role() != RpcPeer.Role.CLIENT;
+        return daemon && answer instanceof MetaResponse.Failed failed && failed.error() == MetaError.NOT_LEADER
+                ? metaLog.leaderElsewhere().<Message>map(MetaResponse.LeaderIs::new).orElse(answer)
+                : answer;
     }
 
     @Override
@@ -301,7 +310,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                 startRound();
             }
             List<DiskId> disks = heartbeat.disks().stream().map(report -> report.disk()).toList();
-            return new MetaResponse.HeartbeatSeen(known, reader.mapEpoch(), reader.condemnedDisks(disks), heartbeats.pace());
+            return new MetaResponse.HeartbeatSeen(known, reader.mapEpoch(), reader.condemnedDisks(disks), heartbeats.pace(ticker.nanos()));
         });
     }
 

@@ -44,11 +44,12 @@ class HeartbeatsTest {
         heard(1, 100, 0);
         heard(2, 90_000, 7_000);
         heard(3, 120, 5_000);
-        assertThat(heartbeats.pace()).as("of three nobody can say which is the slow one").isEqualTo(DiskPace.UNKNOWN);
+        assertThat(heartbeats.pace(0)).as("of three nobody can say which is the slow one").isEqualTo(DiskPace.UNKNOWN);
         heard(4, 110, 6_000);
-        assertThat(heartbeats.pace()).isEqualTo(new DiskPace(110, 0));
+        assertThat(heartbeats.pace(0)).isEqualTo(new DiskPace(110, 0));
         heard(5, 0, 8_000);
-        assertThat(heartbeats.pace()).as("the lower middle, which a slow disk does not move").isEqualTo(new DiskPace(110, 6_000));
+        assertThat(heartbeats.pace(0)).as("the lower middle, which a slow disk does not move").isEqualTo(new DiskPace(110, 6_000));
+        assertThat(heartbeats.pace(Duration.ofSeconds(31).toNanos())).as("of OSDs that are gone").isEqualTo(DiskPace.UNKNOWN);
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ public final class MetaChannel {
     }
 
     private final Rpc rpc;
-    private final List<String> addresses;
+    private final MetaAddresses addresses;
     private final AtomicInteger current = new AtomicInteger();
     private volatile boolean answering = true;
     private volatile boolean closed;
@@ -44,20 +44,17 @@ public final class MetaChannel {
     /** addresses: host:port of meta nodes, at least one. The network client stays the caller's. */
     public MetaChannel(Rpc rpc, List<String> addresses) {
         this.rpc = rpc;
-        this.addresses = List.copyOf(addresses);
-        if (addresses.isEmpty()) {
-            throw new IllegalArgumentException("no address of a metadata node");
-        }
+        this.addresses = new MetaAddresses(addresses);
     }
 
     /** The answer if it is of that type; NoAnswer otherwise. */
     public <A extends Message> CompletableFuture<A> ask(MetaRequest request, Class<A> type, Duration deadline) {
         CompletableFuture<A> result = new CompletableFuture<>();
-        ask(request, type, deadline, addresses.size() - 1, result);
+        ask(request, type, deadline, 1, result);
         return result;
     }
 
-    private <A extends Message> void ask(MetaRequest request, Class<A> type, Duration deadline, int more, CompletableFuture<A> result) {
+    private <A extends Message> void ask(MetaRequest request, Class<A> type, Duration deadline, int tries, CompletableFuture<A> result) {
         int asked = current.get();
         String address = addresses.get(asked);
         then(rpc.call(address, request, deadline), (answer, failure) -> {
@@ -69,6 +66,9 @@ public final class MetaChannel {
             String why;
             if (answer == null) {
                 why = String.valueOf(failure == null ? "no answer" : failure.getMessage());
+            } else if (answer instanceof MetaResponse.LeaderIs leader) {
+                addresses.learn(leader);
+                why = "the leader is at " + leader.address();
             } else {
                 answer.payload().release();
                 why = answer instanceof MetaResponse.Failed(MetaError error, String message)
@@ -76,8 +76,8 @@ public final class MetaChannel {
                         : "answered " + answer.getClass().getSimpleName();
             }
             current.compareAndSet(asked, (asked + 1) % addresses.size());
-            if (more > 0 && nothingDone(answer, failure)) {
-                ask(request, type, deadline, more - 1, result);
+            if (tries < addresses.size() && nothingDone(answer, failure)) {
+                ask(request, type, deadline, tries + 1, result);
                 return;
             }
             state(false, address, why);
@@ -89,8 +89,8 @@ public final class MetaChannel {
     private static boolean nothingDone(@Nullable Message answer, @Nullable Throwable failure) {
         return failure instanceof RpcException unsent
                 ? unsent.code() == RpcException.Code.UNREACHABLE
-                : answer instanceof MetaResponse.Failed(MetaError error, var _)
-                        && (error == MetaError.NOT_LEADER || error == MetaError.NO_QUORUM);
+                : answer instanceof MetaResponse.LeaderIs || (answer instanceof MetaResponse.Failed(MetaError error, var _)
+                        && (error == MetaError.NOT_LEADER || error == MetaError.NO_QUORUM));
     }
 
     /** The answer of apply to a change that is idempotent by itself. */

@@ -27,6 +27,9 @@ public sealed interface MetaResponse extends Message {
     /** The request could not be answered, or what it asks for is not there. */
     record Failed(MetaError error, String message) implements MetaResponse {}
 
+    /** A follower's answer to a daemon in place of NOT_LEADER: nothing was done, and the leader answers at that host:port. */
+    record LeaderIs(String address) implements MetaResponse {}
+
     record SessionAlive(int leaseMillis) implements MetaResponse {}
 
     record BucketFound(Bucket bucket) implements MetaResponse {}

@@ -74,6 +74,7 @@ final class MessageTypes {
 
     static final int SUBMITTED = 0x0401;
     static final int META_FAILED = 0x0402;
+    static final int LEADER_IS = 0x0469;
     static final int SESSION_ALIVE = 0x0403;
     static final int BUCKET_FOUND = 0x0404;
     static final int BUCKET_PAGE = 0x0405;

@@ -23,6 +23,7 @@ import io.objectio.protocol.meta.MetaResponse.Elsewhere;
 import io.objectio.protocol.meta.MetaResponse.Extents;
 import io.objectio.protocol.meta.MetaResponse.Failed;
 import io.objectio.protocol.meta.MetaResponse.HeartbeatSeen;
+import io.objectio.protocol.meta.MetaResponse.LeaderIs;
 import io.objectio.protocol.meta.MetaResponse.ListedObject;
 import io.objectio.protocol.meta.MetaResponse.MapIs;
 import io.objectio.protocol.meta.MetaResponse.MapUnchanged;
@@ -52,6 +53,7 @@ final class MetaResponseCodec {
         return switch (response) {
             case Submitted _ -> MessageTypes.SUBMITTED;
             case Failed _ -> MessageTypes.META_FAILED;
+            case LeaderIs _ -> MessageTypes.LEADER_IS;
             case SessionAlive _ -> MessageTypes.SESSION_ALIVE;
             case BucketFound _ -> MessageTypes.BUCKET_FOUND;
             case BucketPage _ -> MessageTypes.BUCKET_PAGE;
@@ -81,6 +83,7 @@ final class MetaResponseCodec {
                 Fields.putEnum(out, error);
                 out.text(message);
             }
+            case LeaderIs(var address) -> out.text(address);
             case SessionAlive(var leaseMillis) -> out.i32(leaseMillis);
             case BucketFound(var bucket) -> putBucket(out, bucket);
             case BucketPage(var buckets, var more) -> out.list(buckets, MetaResponseCodec::putBucket).bool(more);
@@ -126,6 +129,7 @@ final class MetaResponseCodec {
                 MetaError error = in.enumOf(MetaError.values());
                 yield Optional.of(new Failed(error, in.text()));
             }
+            case MessageTypes.LEADER_IS -> Optional.of(new LeaderIs(in.text()));
             case MessageTypes.SESSION_ALIVE -> Optional.of(new SessionAlive(in.i32()));
             case MessageTypes.BUCKET_FOUND -> Optional.of(new BucketFound(getBucket(in)));
             case MessageTypes.BUCKET_PAGE -> {

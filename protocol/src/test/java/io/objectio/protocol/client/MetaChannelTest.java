@@ -64,4 +64,20 @@ class MetaChannelTest {
         assertThatThrownBy(() -> ask().join()).hasMessageContaining("broke");
         assertThat(asked).containsExactly("a");
     }
+
+    @Test
+    void findsALeaderThatIsNotInItsListAndForgetsItForOneThatIs() {
+        List.of("a", "b", "c").forEach(address -> answers.put(address, CompletableFuture.completedFuture(new MetaResponse.LeaderIs("d"))));
+        answers.put("d", CompletableFuture.completedFuture(new MetaResponse.SessionAlive(7)));
+        assertThat(ask().join().leaseMillis()).isEqualTo(7);
+        assertThat(ask().join().leaseMillis()).isEqualTo(7);
+        assertThat(asked).containsExactly("a", "b", "c", "d", "d");
+
+        List.of("a", "b", "c", "d")
+                .forEach(address -> answers.put(address, CompletableFuture.completedFuture(new MetaResponse.LeaderIs("b"))));
+        assertThatThrownBy(() -> ask().join()).hasMessageContaining("the leader is at b");
+        asked.clear();
+        assertThatThrownBy(() -> ask().join()).hasMessageContaining("the leader is at b");
+        assertThat(asked).containsExactlyInAnyOrder("a", "b", "c");
+    }
 }

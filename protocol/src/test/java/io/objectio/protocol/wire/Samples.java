@@ -196,7 +196,8 @@ final class Samples {
                 Optional.of(Checksum.Algorithm.SHA1), Optional.of(Checksum.Type.COMPOSITE));
         MetaResponse.Part part = new MetaResponse.Part(7, INSTANCE, 5 << 20, "etag", Optional.of(CHECKSUM), TIME);
         return List.of(new MetaResponse.Submitted(new MutationAnswer.BucketCreated(BUCKET)),
-                new MetaResponse.Failed(MetaError.NOT_LEADER, "meta2:9101 leads"), new MetaResponse.SessionAlive(30_000),
+                new MetaResponse.Failed(MetaError.NOT_LEADER, "meta2:9101 leads"), new MetaResponse.LeaderIs("meta2:9101"),
+                new MetaResponse.SessionAlive(30_000),
                 new MetaResponse.BucketFound(BUCKET_ROW), new MetaResponse.BucketPage(List.of(BUCKET_ROW), false),
                 new MetaResponse.ObjectFound(new VersionHead(HEAD, TIME, "null", INSTANCE), List.of(EXTENT), List.of(BLOB_ROW), false),
                 new MetaResponse.Extents(List.of(EXTENT), List.of(BLOB_ROW), true),

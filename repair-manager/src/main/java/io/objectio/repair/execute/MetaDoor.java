@@ -8,6 +8,7 @@ import io.objectio.common.id.Epoch;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.time.Ticker;
+import io.objectio.protocol.client.MetaAddresses;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
@@ -41,7 +42,7 @@ public final class MetaDoor {
     private static final int MAX_FINDINGS = 1_000;
 
     private final Rpc rpc;
-    private final List<String> addresses;
+    private final MetaAddresses addresses;
     private final Ticker ticker;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile int first;
@@ -51,11 +52,8 @@ public final class MetaDoor {
 
     /** addresses: of members of meta, one at least; who does not lead says so. The rpc stays the caller's. */
     public MetaDoor(Rpc rpc, List<String> addresses, Ticker ticker) {
-        if (addresses.isEmpty()) {
-            throw new IllegalArgumentException("a repair manager needs the address of a meta node");
-        }
         this.rpc = rpc;
-        this.addresses = List.copyOf(addresses);
+        this.addresses = new MetaAddresses(addresses);
         this.ticker = ticker;
     }
 
@@ -111,7 +109,7 @@ public final class MetaDoor {
         }
         List<MutationAnswer> answers = new ArrayList<>();
         List<CompletableFuture<Message>> calls = mutations.stream()
-                .map(mutation -> rpc.call(addresses.get(Math.floorMod(first, addresses.size())), submitted(mutation), ATTEMPT)).toList();
+                .map(mutation -> rpc.call(addresses.get(first), submitted(mutation), ATTEMPT)).toList();
         for (int i = 0; i < calls.size(); i++) {
             Optional<MutationAnswer> answer = firstAnswer(calls.get(i));
             answers.add(answer.isPresent() ? answer.get() : submit(mutations.get(i)));
@@ -179,11 +177,14 @@ public final class MetaDoor {
                 throw new OutOfReachException("meta did not answer " + request.getClass().getSimpleName() + " within " + WITHIN.toSeconds()
                         + " s; last: " + why);
             }
-            String address = addresses.get(Math.floorMod(member, addresses.size()));
+            String address = addresses.get(member);
             try {
                 Message answer = rpc.call(address, request, Duration.ofNanos(Math.min(left, ATTEMPT.toNanos()))).get();
                 if (answer instanceof MetaResponse.Failed(var error, var message) && again(error)) {
                     why = address + " " + error + ": " + message;
+                } else if (answer instanceof MetaResponse.LeaderIs leader) {
+                    addresses.learn(leader);
+                    why = address + ": the leader is at " + leader.address();
                 } else if (answer instanceof MetaResponse response) {
                     first = Math.floorMod(member, addresses.size());
                     return response;
