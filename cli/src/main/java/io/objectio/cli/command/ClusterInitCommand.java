@@ -35,7 +35,7 @@ final class ClusterInitCommand implements Callable<Integer> {
     @Option(names = "--install-dir", paramLabel = "DIR", defaultValue = "/etc/objectio", description = "Where a node's files will lie on its host, for its configuration (default /etc/objectio).")
     Path installDir = Path.of("/etc/objectio");
 
-    @Parameters(paramLabel = "NODE=HOST:PORT", arity = "1..*", description = "Nodes and where the others call them: meta1, meta2, ... (port 9101), osd1, ... (9200), gateway1, ... (9000), repair1, ... (no address). All metadata nodes, each time.")
+    @Parameters(paramLabel = "NODE=HOST:PORT", arity = "1..*", description = "Nodes and where the others call them: meta1, meta2, ... (port 9101), osd1, ... (9200), gateway1, ... (9000), repair1, ... (no address). At least one metadata node; those of earlier runs stay listed.")
     List<String> nodes = List.of();
 
     ClusterInitCommand(Session session) { this.session = session; }

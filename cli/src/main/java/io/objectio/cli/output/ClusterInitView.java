@@ -18,9 +18,11 @@ public record ClusterInitView(Path folder, ClusterSetup.Made made) implements Vi
             lines.add("  nothing was missing, nothing was changed");
         }
         made.done().forEach(done -> lines.add("  " + done));
-        lines.add("Next: copy " + folder
-                + "/NODE/. to /etc/objectio on each node's host (scp -rp), then start the daemons; the very first metadata"
-                + " node once with --bootstrap, the others once with --join. docs/operations.md has the steps.");
+        if (!made.added().isEmpty()) {
+            lines.add("Next: copy " + folder + "/NODE/. to /etc/objectio on the hosts of " + String.join(", ", made.added())
+                    + " (scp -rp), then start the daemons; the very first metadata"
+                    + " node once with --bootstrap, the others once with --join. docs/operations.md has the steps.");
+        }
         return lines;
     }
 

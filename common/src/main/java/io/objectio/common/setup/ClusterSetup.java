@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A folder with all that the nodes of a cluster need to know each other. Made once, and gone over again to add nodes or to renew certificates:
@@ -59,11 +60,11 @@ public final class ClusterSetup {
         this.authority = new ClusterAuthority(this.folder.resolve("ca.pem"), clock, random);
     }
 
-    /** The cluster's id, the keys of its first administrator, and what was made in this run, a line for each. */
-    public record Made(Credentials credentials, List<String> done) {}
+    /** The cluster's id, the keys of its first administrator, what was made in this run, a line for each, and the names of the nodes that are new. */
+    public record Made(Credentials credentials, List<String> done, List<String> added) {}
 
     /**
-     * Makes what is missing. All metadata nodes have to be named, each time.
+     * Makes what is missing. Metadata nodes that credentials.json has stay listed, named or not.
      *
      * @throws ConfigException if what is there cannot be read, or a key has been taken away
      */
@@ -85,10 +86,13 @@ public final class ClusterSetup {
             done.add("made the cluster's secret");
         }
         Credentials credentials = credentials(nodes, done);
+        List<String> added = new ArrayList<>();
         for (Node node : nodes) {
-            make(node, nodes, credentials, done);
+            if (make(node, credentials, done)) {
+                added.add(node.name());
+            }
         }
-        return new Made(credentials, done);
+        return new Made(credentials, done, added);
     }
 
     /** A new one would be that of another cluster, and take the place of all that was made from the old. */
@@ -105,7 +109,8 @@ public final class ClusterSetup {
         String endpoint = nodes.stream().filter(node -> node.role().equals("gateway")).map(node -> "http://" + node.address()).findFirst()
                 .or(() -> known.map(Credentials::endpoint)).orElse("http://127.0.0.1:9000");
         Credentials now = new Credentials(endpoint, known.map(Credentials::accessKey).orElseGet(() -> NewKeys.accessKey(random)),
-                known.map(Credentials::secretKey).orElseGet(() -> NewKeys.secret(random)), String.join(",", metaAddresses(nodes)),
+                known.map(Credentials::secretKey).orElseGet(() -> NewKeys.secret(random)),
+                String.join(",", metaAddresses(nodes, known, done)),
                 known.map(Credentials::clusterId).orElseGet(() -> new ClusterId(random.nextLong(), random.nextLong()).toString()),
                 known.flatMap(Credentials::caFile), Optional.of(Path.of("ca.crt")));
         CredentialsFile.write(file, now);
@@ -115,18 +120,32 @@ public final class ClusterSetup {
         return now;
     }
 
-    private static List<String> metaAddresses(List<Node> nodes) {
-        return nodes.stream().filter(node -> node.role().equals("meta")).map(Node::address).toList();
+    /** One too many costs a try. With one too few, a node is cut off when the others of its list are. */
+    private static List<String> metaAddresses(List<Node> nodes, Optional<Credentials> known, List<String> done) {
+        List<String> named = nodes.stream().filter(node -> node.role().equals("meta")).map(Node::address).toList();
+        List<String> others = known.stream().flatMap(ClusterSetup::metaAddresses).filter(address -> !named.contains(address)).toList();
+        if (!others.isEmpty()) {
+            done.add("kept " + String.join(", ", others)
+                    + " among the metadata nodes: take those that were removed out of credentials.json");
+        }
+        return Stream.concat(named.stream(), others.stream()).toList();
     }
 
-    private void make(Node node, List<Node> nodes, Credentials credentials, List<String> done) throws IOException {
+    private static Stream<String> metaAddresses(Credentials credentials) { return Stream.of(credentials.meta().split(",", -1)); }
+
+    /** Is the node new? */
+    private boolean make(Node node, Credentials credentials, List<String> done) throws IOException {
         Path own = folder.resolve(node.name());
         Files.createDirectories(own, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         NodeName name = new NodeName(ClusterId.parse(credentials.clusterId()), node.role(), node.name());
         Path certificate = own.resolve(node.name() + ".pem");
+        Path config = configFile(node, own);
+        boolean added = !FileLookup.exists(config);
         if (!authority.serves(certificate, name)) {
             SmallFile.replace(certificate, authority.newNode(name), CONFIDENTIAL);
-            done.add("made a certificate for " + node.role() + " " + node.name());
+            done.add("made a certificate for " + node.role() + " " + node.name() + (added
+                    ? ""
+                    : ": copy only " + folder.relativize(certificate) + " to its host, whose other files may have been edited"));
         }
         SmallFile.replace(own.resolve("ca.crt"), authority.certificate(), "rw-r--r--");
         SmallFile.replace(own.resolve("cluster.secret"), Files.readString(folder.resolve("cluster.secret"), StandardCharsets.UTF_8),
@@ -134,12 +153,12 @@ public final class ClusterSetup {
         if (node.role().equals("meta")) {
             CredentialsFile.write(own.resolve("administrator.json"), credentials);
         }
-        Path config = configFile(node, own);
-        if (!FileLookup.exists(config)) {
+        if (added) {
             Files.createDirectories(config.getParent());
-            SmallFile.replace(config, config(node, own, nodes, credentials), "rw-r--r--");
+            SmallFile.replace(config, config(node, own, credentials), "rw-r--r--");
             done.add("made " + folder.relativize(config) + ": read it over, and complete it");
         }
+        return added;
     }
 
     /** Roles that may stand more than once on a host have a folder of files. */
@@ -150,15 +169,15 @@ public final class ClusterSetup {
         };
     }
 
-    private String config(Node node, Path own, List<Node> nodes, Credentials credentials) {
+    private String config(Node node, Path own, Credentials credentials) {
         Path at = installed.equals(folder) ? own : installed;
         StringBuilder text = new StringBuilder("# Made by 'objectio-cli cluster init' at " + clock.now().toString().substring(0, 19)
                 + "Z. conf/" + node.role() + ".toml explains each key and has the defaults.\n");
         switch (node.role()) {
-            case "meta" -> text.append("node_id = ").append(node.name().replaceAll("\\D", "")).append("\nadvertise = ")
-                    .append(quoted(node.address())).append("\nadministrator_file = ")
+            case "meta" -> text.append("node_id = ").append(node.name().replaceAll("\\D", "")).append(addresses(node))
+                    .append("\nadministrator_file = ")
                     .append(quoted(at.resolve("administrator.json").toString()));
-            case "osd" -> text.append("name = ").append(quoted(node.name())).append("\nadvertise = ").append(quoted(node.address()))
+            case "osd" -> text.append("name = ").append(quoted(node.name())).append(addresses(node))
                     .append("\n# Name this host's disks: directories, best each a file system on a disk of its own. Once: objectio-osd --format-disks\n")
                     .append("disks = []");
             default -> text.append("name = ").append(quoted(node.name()));
@@ -167,8 +186,13 @@ public final class ClusterSetup {
                 .append(quoted(at.resolve("cluster.secret").toString())).append("\ncertificate_file = ")
                 .append(quoted(at.resolve(node.name() + ".pem").toString())).append("\nca_file = ")
                 .append(quoted(at.resolve("ca.crt").toString())).append("\nmeta = [")
-                .append(String.join(", ", metaAddresses(nodes).stream().map(ClusterSetup::quoted).toList())).append("]\n");
+                .append(String.join(", ", metaAddresses(credentials).map(ClusterSetup::quoted).toList())).append("]\n");
         return text.toString();
+    }
+
+    private static String addresses(Node node) {
+        String port = node.address().substring(node.address().lastIndexOf(':'));
+        return "\nlisten = " + quoted("0.0.0.0" + port) + "\nadvertise = " + quoted(node.address());
     }
 
     private static String quoted(String text) { return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"'; }

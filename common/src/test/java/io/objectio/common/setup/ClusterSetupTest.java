@@ -75,4 +75,27 @@ class ClusterSetupTest {
         assertThat(Files.readString(directory.resolve("c/meta1/meta/meta1.toml"))).isEqualTo("# edited");
         assertThat(second.done()).hasSize(2).allMatch(line -> line.contains("osd1"));
     }
+
+    @Test
+    void aNodeThatIsAddedKnowsAllMetadataNodesAndListensWhereItIsCalled() throws Exception {
+        make(META, new ClusterSetup.Node("meta", "meta2", "h2:9101"));
+
+        ClusterSetup.Made made = make(META, new ClusterSetup.Node("osd", "osd4", "h4:9300"));
+
+        assertThat(made.added()).containsExactly("osd4");
+        assertThat(made.credentials().meta()).isEqualTo("h1:9101,h2:9101");
+        assertThat(Files.readString(directory.resolve("c/osd4/osd/osd4.toml"))).contains("meta = [\"h1:9101\", \"h2:9101\"]",
+                "listen = \"0.0.0.0:9300\"");
+    }
+
+    @Test
+    void aRenewalAsksForNoConfigurationToBeCopied() throws Exception {
+        make(META);
+        Files.delete(directory.resolve("c/meta1/meta1.pem"));
+
+        ClusterSetup.Made made = make(META);
+
+        assertThat(made.added()).isEmpty();
+        assertThat(made.done()).singleElement().asString().contains("copy only meta1/meta1.pem");
+    }
 }
