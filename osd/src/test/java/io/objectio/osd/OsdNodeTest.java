@@ -2,8 +2,12 @@ package io.objectio.osd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.FailureDomain;
+import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.cluster.OsdState;
+import io.objectio.common.id.Epoch;
 import io.objectio.common.id.Incarnation;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.report.FakeMeta;
@@ -125,6 +129,23 @@ class OsdNodeTest extends OsdNodeFixture {
             assertThat(state(node, 0)).isEqualTo(DiskState.AWAY);
             passUntil(() -> meta.told(Mutation.DiskChanged.class).stream().anyMatch(change -> change.disk().equals(first)
                     && change.state() == io.objectio.common.cluster.DiskState.AWAY));
+        }
+    }
+
+    @Test
+    void registersAgainWhereANamesakeHasLeftItsAddress() throws Exception {
+        try (OsdNode node = start(disk("a"))) {
+            assertThat(node.registered()).isCompleted();
+            int before = meta.told(Mutation.RegisterOsd.class).size();
+            meta.answer = Optional.of(new MutationAnswer.Refused(MetaError.NAME_IN_USE, "osd1 runs elsewhere"));
+            meta.publish(
+                    new ClusterMap(CLUSTER, Epoch.of(1, 2), List.of(new OsdRow(OSD, "elsewhere:9200", OsdState.UP)), List.of(), List.of()));
+
+            passUntil(() -> meta.told(Mutation.RegisterOsd.class).size() > before);
+
+            int beats = meta.heartbeats.size();
+            time.advance(Duration.ofSeconds(10));
+            assertThat(meta.heartbeats).as("it does not keep the other's place").hasSize(beats);
         }
     }
 

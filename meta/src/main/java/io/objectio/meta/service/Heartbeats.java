@@ -1,14 +1,19 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
+import io.objectio.common.config.Durations;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
 import io.objectio.meta.command.Command.SetOsdState;
 import io.objectio.protocol.meta.DiskPace;
 import io.objectio.protocol.meta.DiskReport;
+import io.objectio.protocol.meta.MetaError;
+import io.objectio.protocol.meta.Mutation;
+import io.objectio.protocol.meta.MutationAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -70,6 +75,16 @@ final class Heartbeats {
         return rows.stream().filter(row -> leads && row.state() == OsdState.UP).map(OsdRow::id)
                 .filter(osd -> now - Optional.ofNullable(heard.get(osd)).map(Heard::atNanos).orElse(leadingSince) > timeout.toNanos() / 2)
                 .toList();
+    }
+
+    /** Refuses a process that has the name of one which runs elsewhere: each would call the other's disks AWAY, and the map has one address. */
+    Optional<MutationAnswer> namesake(ClusterMap map, Mutation.RegisterOsd asking, long now) {
+        return map.osd(asking.osd())
+                .filter(row -> row.state() == OsdState.UP && !row.address().equals(asking.address())
+                        && overdue(List.of(row), now).isEmpty())
+                .map(row -> new MutationAnswer.Refused(MetaError.NAME_IN_USE, row.id() + " runs at " + row.address()
+                        + ": give this one another name. If it has moved here, this passes within "
+                        + Durations.text(timeout.dividedBy(2))));
     }
 
     /** In words, with the timeout that it is judged by. */

@@ -242,6 +242,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
 
     private CompletionStage<MetaResponse> handle(MetaRequest request) {
         return switch (request) {
+            case MetaRequest.Submit submit when submit.mutation() instanceof Mutation.RegisterOsd osd -> register(submit, osd);
             case MetaRequest.Submit submit -> submit(submit);
             case MetaRequest.RenewSession(var session) -> read(reader -> renew(reader, session));
             case MetaRequest.Heartbeat heartbeat -> heartbeat(heartbeat);
@@ -266,6 +267,14 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         return known.filter(reader.mapEpoch()::equals).isPresent()
                 ? new MetaResponse.MapUnchanged()
                 : new MetaResponse.MapIs(cache.map(reader));
+    }
+
+    private CompletionStage<MetaResponse> register(MetaRequest.Submit submit, Mutation.RegisterOsd osd) {
+        return reads.view(reader -> heartbeats.namesake(cache.map(reader), osd, ticker.nanos()))
+                .thenCompose(refusal -> refusal.isEmpty()
+                        ? submit(submit)
+                        : CompletableFuture.<MetaResponse>completedFuture(new MetaResponse.Submitted(refusal.get())))
+                .exceptionally(failure -> MetaLog.failure(failure, false));
     }
 
     private CompletionStage<MetaResponse> submit(MetaRequest.Submit submit) {

@@ -41,6 +41,7 @@ import org.slf4j.LoggerFactory;
  * REGISTERING  no answer, refused                 UNKNOWN      again after the retry time
  * REGISTERED   heartbeat time                     REGISTERED   Heartbeat, waiting disk changes
  * REGISTERED   HeartbeatSeen, known = false       UNKNOWN      registers again at once
+ * REGISTERED   the map has another address        UNKNOWN      the same, at the next heartbeat
  * REGISTERED   disk state changed                 REGISTERED   DiskChanged at once
  * REGISTERED   a map that has another state      REGISTERED   DiskChanged
  * REGISTERED   disk opened                        REGISTERING  RegisterOsd (it may be new to meta), DiskChanged
@@ -321,7 +322,7 @@ public final class MetaReporter implements AutoCloseable {
         }
         long sent = ticker.nanos();
         MetaChannel.then(sendBeat(), (seen, _) -> {
-            boolean forgotten = seen != null && !seen.known();
+            boolean forgotten = seen != null && (!seen.known() || isElsewhere(seen));
             synchronized (this) {
                 beating = false;
                 if (forgotten && state == State.REGISTERED) {
@@ -332,7 +333,7 @@ public final class MetaReporter implements AutoCloseable {
                 return;
             }
             if (forgotten) {
-                log.info("meta does not know this OSD, registering again osd={}", self.osd());
+                log.info("meta does not know this OSD at its address, registering again osd={}", self.osd());
                 register();
                 return;
             }
@@ -345,6 +346,12 @@ public final class MetaReporter implements AutoCloseable {
             }
             seen.condemned().forEach(sweep::sweep);
         });
+    }
+
+    /** Another process has taken this name while this one was silent. Only a map that is up to date can say so. */
+    private boolean isElsewhere(MetaResponse.HeartbeatSeen seen) {
+        return fence.map().filter(map -> map.epoch().equals(seen.mapEpoch())).flatMap(map -> map.osd(self.osd()))
+                .filter(row -> !row.address().equals(self.address())).isPresent();
     }
 
     /** A fault in here costs one heartbeat, not all later ones. */
