@@ -167,9 +167,9 @@ public final class PgChooser {
         if (answering >= pg.scheme().ackShards()) {
             return best.orElse(choice);
         }
-        // Slow disks come last, but before no write.
-        return best.or(() -> within(bound.loosened(), pg, map, disk -> serves(disk, health)))
-                .or(() -> within(bound, pg, map, disk -> !health.suspect(disk)))
+        // A slow disk is better than a crowded host, and both are better than no write.
+        return best.or(() -> within(bound, pg, map, disk -> !health.suspect(disk)))
+                .or(() -> within(bound.loosened(), pg, map, disk -> serves(disk, health)))
                 .or(() -> within(bound.loosened(), pg, map, disk -> !health.suspect(disk))).orElse(choice);
     }
 

@@ -112,7 +112,6 @@ final class AdminService implements AutoCloseable {
         }
     }
 
-    /** Where the leader answers, if it is another node whose address is known. */
     private Message answer(AdminRequest request) throws InterruptedException {
         return switch (request) {
             case AdminRequest.ListOsds _ -> reads.view(reader -> new AdminResponse.OsdsAre(osds(cache.map(reader)))).join();

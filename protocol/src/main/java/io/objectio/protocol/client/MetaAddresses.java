@@ -25,7 +25,7 @@ public final class MetaAddresses {
         this.all = this.configured;
     }
 
-    /** May be another at the next call. */
+    /** May be one more at the next call. */
     public int size() { return all.size(); }
 
     /** Of any number: they are counted round. */
@@ -36,9 +36,7 @@ public final class MetaAddresses {
 
     /** A follower has said who leads. */
     public void learn(MetaResponse.LeaderIs leader) {
-        if (configured.contains(leader.address())) {
-            all = configured;
-        } else if (!all.contains(leader.address())) {
+        if (!all.contains(leader.address())) {
             log.info("the leader of the metadata is at no address of [cluster] meta, and is asked too address={}", leader.address());
             all = Stream.concat(configured.stream(), Stream.of(leader.address())).toList();
         }

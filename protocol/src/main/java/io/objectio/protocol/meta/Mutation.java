@@ -143,7 +143,8 @@ public sealed interface Mutation {
      * The shard's proven bytes are durable on that disk (a straggler that landed after its commit, a rebuilt or moved shard): closes the exception
      * row of the shard, or points it there, where that is an improvement. A copy that is not needed any more is condemned. Does nothing where the
      * disk may not have it (it holds another shard of the blob, is FAILED or of another incarnation, or the shard was lost or deleted there since the
-     * sender looked). Answer: Done, or Refused STALE while an older copy there is about to be deleted: the bytes go with it.
+     * sender looked). Answer: Done, or Refused STALE while an older copy there is about to be deleted: the bytes go with it. STALE also where the disk
+     * is away and the copy that it would replace is not.
      *
      * @param lossesSeen RepairBlobs.losses of a look-up before the bytes were seen on the disk; {@link #WITH_ITS_BLOB} for a straggler
      */

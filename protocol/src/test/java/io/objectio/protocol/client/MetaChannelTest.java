@@ -66,18 +66,15 @@ class MetaChannelTest {
     }
 
     @Test
-    void findsALeaderThatIsNotInItsListAndForgetsItForOneThatIs() {
+    void findsALeaderThatIsNotInItsList() {
         List.of("a", "b", "c").forEach(address -> answers.put(address, CompletableFuture.completedFuture(new MetaResponse.LeaderIs("d"))));
         answers.put("d", CompletableFuture.completedFuture(new MetaResponse.SessionAlive(7)));
         assertThat(ask().join().leaseMillis()).isEqualTo(7);
         assertThat(ask().join().leaseMillis()).isEqualTo(7);
         assertThat(asked).containsExactly("a", "b", "c", "d", "d");
 
-        List.of("a", "b", "c", "d")
-                .forEach(address -> answers.put(address, CompletableFuture.completedFuture(new MetaResponse.LeaderIs("b"))));
-        assertThatThrownBy(() -> ask().join()).hasMessageContaining("the leader is at b");
-        asked.clear();
-        assertThatThrownBy(() -> ask().join()).hasMessageContaining("the leader is at b");
-        assertThat(asked).containsExactlyInAnyOrder("a", "b", "c");
+        answers.put("d", CompletableFuture.completedFuture(new MetaResponse.LeaderIs("a")));
+        answers.put("a", CompletableFuture.completedFuture(new MetaResponse.SessionAlive(8)));
+        assertThat(ask().join().leaseMillis()).isEqualTo(8);
     }
 }

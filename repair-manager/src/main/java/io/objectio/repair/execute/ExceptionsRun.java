@@ -123,7 +123,7 @@ final class ExceptionsRun implements TaskRun {
                     case Outcome.Durable() -> {
                         if (target.purpose() == BlobPlan.Purpose.PLACE
                                 && !taken.contains(plan.shard(target.place().index()))) {
-                            cause = "older copies are deleted from the disk first";
+                            cause = "the disk has gone away, or older copies are deleted from it first";
                         }
                     }
                     case Outcome.Unrepairable(var why, var _) -> cause = why;
