@@ -2,6 +2,7 @@ package io.objectio.meta;
 
 import io.objectio.common.config.ByteSize;
 import io.objectio.common.config.ClusterConfig;
+import io.objectio.common.config.Durations;
 import io.objectio.common.config.HostPort;
 import io.objectio.common.id.NodeId;
 import io.objectio.meta.raft.RaftTimeouts;
@@ -20,6 +21,7 @@ public record MetaDaemonConfig(int nodeId, String listen, String advertise, Stri
     /** For drills only: whether {@code objectio-cli test partition} may cut this node off. */
     public record Test(boolean enabled) {}
 
+    private static final Duration LEAST_LEASE = Duration.ofSeconds(30);
     public static final MetaDaemonConfig DEFAULT = new MetaDaemonConfig(0, "0.0.0.0:9101", "", "0.0.0.0:9103", "", "127.0.0.1:9102",
             Path.of("/var/lib/objectio/meta"), List.of(), "", 0, new ByteSize(64 << 20), RaftTimeouts.DEFAULT.min(),
             RaftTimeouts.DEFAULT.max(),
@@ -58,6 +60,10 @@ public record MetaDaemonConfig(int nodeId, String listen, String advertise, Stri
                 "an address that others can call, as listen is " + listen, problems);
         if (join.contains(address())) {
             problems.add("'join' names this node itself, " + address() + ": name another metadata node, which is in the group already");
+        }
+        if (sessionLease.compareTo(LEAST_LEASE) < 0) {
+            problems.add("'session_lease' is below " + Durations.text(LEAST_LEASE)
+                    + ": gateways renew theirs every 10s, and uploads fail when it ends");
         }
         problems.addAll(cluster.missing());
         return problems;

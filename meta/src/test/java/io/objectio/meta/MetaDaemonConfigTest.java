@@ -39,4 +39,10 @@ class MetaDaemonConfigTest {
                 .isInstanceOfSatisfying(StartRefused.class, refused -> assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE))
                 .hasMessageContaining("'join' names this node itself, 10.0.0.2:9101");
     }
+
+    @Test
+    void refusesALeaseThatGatewaysDoNotRenewInTime() {
+        assertThatThrownBy(() -> MetaMain.COMMAND.read(Map.of(), "--session-lease", "5s"))
+                .hasMessageContaining("'session_lease' is below 30s");
+    }
 }
