@@ -22,6 +22,8 @@ import io.objectio.common.time.Ticker;
 import io.objectio.meta.service.MetaService;
 import io.objectio.meta.service.MetaServiceConfig;
 import io.objectio.protocol.meta.Condition;
+import io.objectio.protocol.meta.DiskMount;
+import io.objectio.protocol.meta.DiskPace;
 import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -124,6 +126,12 @@ final class NodeFixture implements AutoCloseable {
                         0, 0, ""))
                 .toList();
         submit(address, SessionId.NONE, 0, new Mutation.RegisterOsd(new OsdId("osd1"), "local:osd1", FailureDomain.ofHost("h"), disks));
+    }
+
+    /** Of an empty, healthy disk as an OSD tells of one that it has open. */
+    static DiskReport openDisk(DiskId disk, long capacity) {
+        return new DiskReport(disk, "/disk" + disk.low(), Incarnation.of(1, 1), DiskState.HEALTHY, capacity, 0, capacity, 0, 0, "",
+                Optional.of(new DiskMount(List.of(1L))), DiskPace.UNKNOWN);
     }
 
     /** The map once there are placement groups in it. */

@@ -77,14 +77,19 @@ final class Heartbeats {
                 .toList();
     }
 
-    /** Refuses a process that has the name of one which runs elsewhere: each would call the other's disks AWAY, and the map has one address. */
+    /**
+     * Refuses a process at another address than its name has: each of two would call the other's disks AWAY. An OSD that has moved brings disks with it, and is silent
+     * at its old address.
+     */
     Optional<MutationAnswer> namesake(ClusterMap map, Mutation.RegisterOsd asking, long now) {
-        return map.osd(asking.osd())
-                .filter(row -> row.state() == OsdState.UP && !row.address().equals(asking.address())
-                        && overdue(List.of(row), now).isEmpty())
-                .map(row -> new MutationAnswer.Refused(MetaError.NAME_IN_USE, row.id() + " runs at " + row.address()
-                        + ": give this one another name. If it has moved here, this passes within "
-                        + Durations.text(timeout.dividedBy(2))));
+        List<DiskId> disks = map.disks().stream().filter(disk -> disk.osd().equals(asking.osd())).map(DiskRow::id).toList();
+        boolean stranger = !disks.isEmpty()
+                && asking.disks().stream().noneMatch(report -> report.mount().isPresent() && disks.contains(report.disk()));
+        return map.osd(asking.osd()).filter(row -> !row.address().equals(asking.address()))
+                .filter(row -> stranger || (row.state() == OsdState.UP && overdue(List.of(row), now).isEmpty()))
+                .map(row -> new MutationAnswer.Refused(MetaError.NAME_IN_USE, row.id() + " is at " + row.address() + (stranger
+                        ? ", and this process has none of its disks open: mount them, or give this one another name"
+                        : ": if it has moved here, this passes within " + Durations.text(timeout.dividedBy(2)))));
     }
 
     /** In words, with the timeout that it is judged by. */

@@ -1,9 +1,11 @@
 package io.objectio.osd.report;
 
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.Epoch;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
@@ -189,6 +191,9 @@ public final class MetaReporter implements AutoCloseable {
      * meta knows first.
      */
     private void compareWithMap() {
+        if (fence.map().filter(this::isElsewhere).isPresent()) {
+            return;
+        }
         compareWhatIsFailedThereOnly();
         // Asked before the reports too: one that is overtaken by the end of its comparison would fail the disk anew.
         List<DiskId> wereCompared = disks.open().stream().map(store -> store.identity().disk()).filter(this::isBeingCompared).toList();
@@ -322,18 +327,19 @@ public final class MetaReporter implements AutoCloseable {
         }
         long sent = ticker.nanos();
         MetaChannel.then(sendBeat(), (seen, _) -> {
-            boolean forgotten = seen != null && (!seen.known() || isElsewhere(seen));
+            boolean believed = seen != null && generations.accepts(seen.mapEpoch().generation());
+            boolean forgotten = believed && seen != null && (!seen.known() || isElsewhere(seen.mapEpoch()));
             synchronized (this) {
                 beating = false;
                 if (forgotten && state == State.REGISTERED) {
                     state = State.UNKNOWN;
                 }
             }
-            if (seen == null || !generations.accepts(seen.mapEpoch().generation())) {
+            if (seen == null || !believed) {
                 return;
             }
             if (forgotten) {
-                log.info("meta does not know this OSD at its address, registering again osd={}", self.osd());
+                log.info("meta does not know this OSD as it is now, registering again osd={}", self.osd());
                 register();
                 return;
             }
@@ -348,10 +354,13 @@ public final class MetaReporter implements AutoCloseable {
         });
     }
 
-    /** Another process has taken this name while this one was silent. Only a map that is up to date can say so. */
-    private boolean isElsewhere(MetaResponse.HeartbeatSeen seen) {
-        return fence.map().filter(map -> map.epoch().equals(seen.mapEpoch())).flatMap(map -> map.osd(self.osd()))
-                .filter(row -> !row.address().equals(self.address())).isPresent();
+    /** Has another process taken this name while this one was silent? Only a map that is up to date can say so. */
+    private boolean isElsewhere(Epoch newest) {
+        return fence.map().filter(map -> map.epoch().equals(newest)).filter(this::isElsewhere).isPresent();
+    }
+
+    private boolean isElsewhere(ClusterMap map) {
+        return map.osd(self.osd()).filter(row -> !row.address().equals(self.address())).isPresent();
     }
 
     /** A fault in here costs one heartbeat, not all later ones. */

@@ -483,4 +483,16 @@ class MetaReporterTest {
 
         assertThat(meta.told(Mutation.DiskChanged.class)).isEmpty();
     }
+
+    @Test
+    void goesOnBeatingWhenAnOlderGenerationDoesNotKnowIt() {
+        meta.map = FakeMeta.map(Epoch.of(2, 1), List.of());
+        reporter.start();
+        meta.map = FakeMeta.map(Epoch.of(1, 1000), List.of());
+        meta.known = false;
+        pass(3);
+        int beats = meta.heartbeats.size();
+        pass(3);
+        assertThat(meta.heartbeats).hasSize(beats + 1);
+    }
 }

@@ -174,7 +174,7 @@ public sealed interface Mutation {
     /** Adds or replaces an account. Answer: Done, or Refused ACCESS_KEY_IN_USE / NAME_IN_USE. */
     record PutAccount(Account account) implements Mutation {}
 
-    /** An OSD and its disks, at its start and when they change. Disks that are new are added; an other cluster's never get here. Answer: Done. */
+    /** An OSD and its disks, at its start and when they change. Disks that are new are added; an other cluster's never get here. Answer: Done, or Refused NAME_IN_USE. */
     record RegisterOsd(OsdId osd, String address, FailureDomain domain, List<DiskReport> disks) implements Mutation {
         public RegisterOsd { disks = List.copyOf(disks); }
     }
