@@ -70,9 +70,11 @@ record Problem(boolean urgent, String what, String next) {
                     + " to be other than what was written, which no repair can mend.",
                     "objectio-cli scrub status; the OSDs' logs name them, keep those"));
         }
-        alarms.silent().forEach(
-                osd -> problems.add(new Problem(false, osd + " has fallen silent, and is soon DOWN; its shards still count as there.",
-                        "stop nothing else; see whether it runs (systemctl status objectio-osd@" + osd + ")")));
+        status.osds().stream().filter(osd -> alarms.silent().contains(osd.id())).forEach(osd -> problems.add(new Problem(false,
+                osd.id() + " has fallen silent at " + osd.address()
+                        + "; until its heartbeats stay away and it is DOWN, its shards count as there.",
+                "stop nothing else; see whether it runs (systemctl status objectio-osd@" + osd.id()
+                        + "), and whether others can call that address")));
         alarms.orphans().ifPresent(why -> problems
                 .add(new Problem(false, "Shards that nobody owns keep their space: " + why + ".", "objectio-cli gc status")));
     }
@@ -98,7 +100,8 @@ record Problem(boolean urgent, String what, String next) {
     }
 
     private static long writable(ClusterStatus status) {
-        return status.disks().stream().filter(disk -> disk.state().writable() && isUp(status, disk)).count();
+        return status.disks().stream()
+                .filter(disk -> disk.state().writable() && isUp(status, disk) && !status.alarms().silent().contains(disk.osd())).count();
     }
 
     private static Optional<Problem> writes(ClusterStatus status) {

@@ -225,6 +225,13 @@ class ClusterStatusTest {
     }
 
     @Test
+    void disksOfOsdsThatCannotBeCalledTakeNoShards() {
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd1"), new OsdId("osd2")), false, 0, Optional.empty())))
+                .isEqualTo(8);
+        assertThat(console.out).contains("RED", "Writes are refused: 4 disks take shards");
+    }
+
+    @Test
     void objectsThatWouldNotSurviveAHostAreNotWell() {
         assertThat(statusOfWellNodes(0, false, 0, 30)).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "Too many shards of 30 objects or parts of objects share a host", "cluster ok-to-stop");

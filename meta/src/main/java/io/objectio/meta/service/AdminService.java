@@ -119,7 +119,8 @@ final class AdminService implements AutoCloseable {
             case AdminRequest.GetMetaStatus _ -> groupReport.own();
             case AdminRequest.GetClusterStatus _ -> {
                 long wrongBlobs = scrubAdmin.wrongBlobs();
-                yield reads.view(reader -> clusterStatus(reader, wrongBlobs)).join();
+                RollCall roll = diskAdministration.rollCall();
+                yield reads.view(reader -> clusterStatus(reader, wrongBlobs, roll)).join();
             }
             case AdminRequest.VerifyObject(var bucket, var key, var from) -> verifier.object(bucket, key, from);
             case AdminRequest.VerifyFull(var cursor) -> verifier.page(cursor);
@@ -188,7 +189,7 @@ final class AdminService implements AutoCloseable {
                 reader.failedByOperator(row) ? "failed by operator" : reported, report.map(DiskReport::pace).orElse(DiskPace.UNKNOWN));
     }
 
-    private Message clusterStatus(MetaReader reader, long wrongBlobs) {
+    private Message clusterStatus(MetaReader reader, long wrongBlobs, RollCall roll) {
         ClusterMap map = cache.map(reader);
         Counts counts = desk.health(reader, map);
         long writable = map.pgs().stream().filter(pg -> map.writability(pg) == Writability.WRITABLE).count();
@@ -201,7 +202,9 @@ final class AdminService implements AutoCloseable {
                 RebalancePlanner.crowdedGroups(map, reader.slotBytes(map)), reader.spread(map).exposedObjects(),
                 heartbeats.reportsNow(ticker.nanos()).stream().filter(DiskReport::knowsItsSpace)
                         .collect(Collectors.toMap(DiskReport::disk, DiskReport::freeBytes, Math::min)),
-                new AdminResponse.Alarms(heartbeats.overdue(map.osds(), ticker.nanos()),
+                new AdminResponse.Alarms(
+                        Stream.concat(heartbeats.overdue(map.osds(), ticker.nanos()).stream(), roll.silent().stream()).distinct().sorted()
+                                .toList(),
                         heartbeats.ledForATimeout(ticker.nanos()) && TopologyAdmin.gateways(reader).isEmpty(), wrongBlobs,
                         orphans.alarm()));
     }

@@ -313,7 +313,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                     ticker.nanos());
             boolean known = (row.isPresent() || reader.removed(heartbeat.osd())) && heartbeat.disks().stream()
                     .allMatch(report -> map.disk(report.disk())
-                            .filter(disk -> disk.osd().equals(heartbeat.osd()) && disk.incarnation().equals(report.incarnation()))
+                            .filter(disk -> disk.osd().equals(heartbeat.osd()) && disk.incarnation().equals(report.incarnation())
+                                    && !report.wasResized(disk.capacityBytes()))
                             .isPresent() || reader.removed(report));
             if (first || row.filter(osd -> osd.state() == OsdState.DOWN).isPresent()) {
                 startRound();

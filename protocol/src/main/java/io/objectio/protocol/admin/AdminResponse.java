@@ -79,7 +79,7 @@ public sealed interface AdminResponse extends Message {
     /**
      * What is amiss beside disks and shards.
      *
-     * @param silent     OSDs that are UP and have not been heard of for half the time after which they are DOWN
+     * @param silent     OSDs that are UP and do not answer at their address, or have not been heard of for half the time after which they are DOWN
      * @param noGateway  none has a session, and they have had the time to find this leader
      * @param wrongBlobs that a scrub found to be other than they were committed, on the disks that answered
      * @param orphans    why shards that nobody owns are not removed

@@ -39,4 +39,9 @@ public record DiskReport(DiskId disk, String path, Incarnation incarnation, Disk
 
     /** Not where it is away or could not be opened. */
     public boolean knowsItsSpace() { return state.readable() && mount.isPresent(); }
+
+    /** Has its file system grown or shrunk since it had that size? By more than a twentieth, as the size of some drifts. */
+    public boolean wasResized(long bytesBefore) {
+        return knowsItsSpace() && capacityBytes > 0 && Math.abs(capacityBytes - bytesBefore) > bytesBefore / 20;
+    }
 }
