@@ -27,6 +27,16 @@ class ScheduleTest {
         assertThat(nightly.after(Instant.parse("2026-10-25T02:00:00Z"))).contains(Instant.parse("2026-10-26T02:00:00Z"));
     }
 
+    @Test
+    void comesOnceOnTheDaysWhenItsHourIsSkippedOrRepeated() {
+        Schedule weekly = Schedule.cron("30 2 * * 0", ZoneId.of("Europe/Zurich"));
+        assertThat(weekly.after(Instant.parse("2027-03-27T12:00:00Z"))).contains(Instant.parse("2027-03-28T01:30:00Z"));
+        assertThat(weekly.after(Instant.parse("2027-03-28T01:10:00Z"))).contains(Instant.parse("2027-03-28T01:30:00Z"));
+        assertThat(weekly.after(Instant.parse("2027-03-28T01:30:00Z"))).contains(Instant.parse("2027-04-04T00:30:00Z"));
+        assertThat(weekly.after(Instant.parse("2026-10-24T12:00:00Z"))).contains(Instant.parse("2026-10-25T00:30:00Z"));
+        assertThat(weekly.after(Instant.parse("2026-10-25T01:10:00Z"))).contains(Instant.parse("2026-11-01T01:30:00Z"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "daily", "* * * *", "61 * * * *", "0 3 * * 0 2026 1"})
     void refusesWhatIsNoExpressionAndSaysWhatIsWanted(String expression) {
