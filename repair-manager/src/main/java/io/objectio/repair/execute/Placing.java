@@ -2,6 +2,7 @@ package io.objectio.repair.execute;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaResponse;
@@ -43,7 +44,8 @@ final class Placing {
         for (BlobPlan plan : plans) {
             for (BlobPlan.Target target : plan.targets()) {
                 int index = target.place().index();
-                boolean replaces = target.purpose() == Purpose.REPLACE;
+                boolean replaces = target.purpose() == Purpose.REPLACE
+                        || (target.purpose() == Purpose.ADVANCE && leavesABadCopy(rows.group(), plan, index, made));
                 if ((replaces || target.purpose() == Purpose.PLACE) && outcome(plan, index, made) instanceof Outcome.Durable) {
                     placed(map, plan, target, rows.losses()).ifPresent(one -> {
                         placed.add(one.shard());
@@ -68,6 +70,14 @@ final class Placing {
             log.info("placed shards not taken over count={} first={}", refused.size(), refused.getFirst());
         }
         return taken;
+    }
+
+    /** The cursor alone would say that both disks have the shard, and a move that is given up would go back to the bad one. */
+    private static boolean leavesABadCopy(PgRow group, BlobPlan plan, int index, Map<ShardId, Rebuilding.Made> made) {
+        Rebuilding.Made one = made.get(plan.shard(index));
+        return one != null && one.damaged().stream().anyMatch(finding -> finding.shard().equals(plan.shard(index))
+                && finding.kind() != Finding.Kind.MISSING
+                && RepairPlanner.place(group, plan.blob(), index).equals(Optional.of(finding.disk())));
     }
 
     /** Sources that were damaged, or absent where meta counts on them: shards are also looked for where they only might be. Returns them. */

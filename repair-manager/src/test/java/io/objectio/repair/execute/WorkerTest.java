@@ -6,6 +6,7 @@ import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.config.ByteRate;
 import io.objectio.common.config.ByteSize;
 import io.objectio.common.id.BlobId;
@@ -135,6 +136,23 @@ class WorkerTest {
             await(() -> cluster.moved() && cluster.lacking().isEmpty());
         }
         assertThat(cluster.rebuilds).isEqualTo(11);
+        assertThat(cluster.problems).isEmpty();
+    }
+
+    @Test
+    void aMoveThatIsGivenUpDoesNotGoBackToACopyThatItFoundDamaged() throws Exception {
+        FakeCluster cluster = filled(1, 0, 10);
+        ShardId rotten = new ShardId(FakeCluster.PG, FakeCluster.blob(4), 0);
+        cluster.on(FakeCluster.disk(1)).remove(rotten);
+        cluster.damaged.put(FakeCluster.disk(1), new HashSet<>(List.of(rotten)));
+        cluster.states.put(1, DiskState.DRAINING);
+        cluster.slots.set(0, Slot.moving(FakeCluster.disk(1), FakeCluster.disk(7)));
+
+        var _ = new MoveRun(new RepairTask.Move(1, 2, FakeCluster.PG), cluster.tools()).run();
+        assertThat(cluster.moved()).isTrue();
+        cluster.slots.set(0, Slot.of(FakeCluster.disk(1)));
+
+        assertThat(cluster.lacking()).isEmpty();
         assertThat(cluster.problems).isEmpty();
     }
 
