@@ -67,7 +67,7 @@ public final class RebalancePlanner {
         return planner.moves.size();
     }
 
-    /** Is the disk part of plans? One that is FULL only gives. */
+    /** Is the disk part of plans? One that is FULL or SUSPECT only gives. */
     public static boolean inService(ClusterMap map, DiskRow disk) {
         return map.there(disk.id()) && disk.state() != DiskState.DRAINING;
     }
@@ -104,7 +104,9 @@ public final class RebalancePlanner {
         }
         long size = shardBytes.applyAsLong(pg.id());
         List<DiskRow> others = TargetPlanner.others(map, pg, slot);
-        return disks.stream().filter(to -> TargetPlanner.lonelier(others, to.domain(), from.domain()) && fill(to, size) <= ROOMY)
+        return disks.stream()
+                .filter(to -> to.state() != DiskState.SUSPECT && TargetPlanner.lonelier(others, to.domain(), from.domain())
+                        && fill(to, size) <= ROOMY)
                 .sorted(byFill()).filter(to -> bounds.mayTake(pg, slot, to.id())).findFirst()
                 .map(to -> new SlotMove(pg.id(), slot, from.id(), to.id()));
     }
@@ -138,7 +140,7 @@ public final class RebalancePlanner {
         long most = 0;
         for (PgRow pg : offeredBy(from.id()).values()) {
             long size = shardBytes.applyAsLong(pg.id());
-            boolean helps = size > most && fill(to, size) < fill(from, 0);
+            boolean helps = to.state() != DiskState.SUSPECT && size > most && fill(to, size) < fill(from, 0);
             for (int index = 0; helps && index < pg.slots().size(); index++) {
                 if (pg.slots().get(index).current().equals(from.id()) && (fill(from, 0) > SHORT_OF_ROOM || !crowds(pg, index, from, to))
                         && bounds.mayTake(pg, index, to.id())) {

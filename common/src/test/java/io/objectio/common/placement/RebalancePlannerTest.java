@@ -61,6 +61,16 @@ class RebalancePlannerTest {
     }
 
     @Test
+    void aSuspectDiskGetsNothingHoweverEmptyItIs() {
+        ClusterMap well = withANewHost(5);
+        DiskId ill = RebalancePlanner.plan(well, RebalancePlannerTest::equal).getFirst().to();
+        ClusterMap map = new ClusterMap(well.cluster(), well.epoch(), well.osds(),
+                well.disks().stream().map(disk -> disk.id().equals(ill) ? disk.withState(DiskState.SUSPECT) : disk).toList(), well.pgs());
+
+        assertThat(RebalancePlanner.plan(map, RebalancePlannerTest::equal)).isNotEmpty().noneMatch(move -> move.to().equals(ill));
+    }
+
+    @Test
     @DisplayName("a new host gets its share, no group is touched twice, and the loss of a host stays survivable")
     void fillsANewHost() {
         for (int hosts = 4; hosts < 9; hosts++) {

@@ -243,7 +243,11 @@ final class OrphanSweep {
     private boolean condemn(DiskRow disk, List<Command.Orphan> some, long cap) {
         for (int from = 0; from < some.size(); from += SHARDS_PER_COMMAND) {
             // Asked here, as the count may be minutes old.
-            if (!allCompared(door.map())) {
+            ClusterMap map = door.map();
+            if (!map.there(disk.id())) {
+                return false;
+            }
+            if (!allCompared(map)) {
                 log.info("orphans stay until all disks are compared osd={} path={}", disk.osd(), disk.path());
                 owed.add(disk.id());
                 return false;

@@ -52,6 +52,7 @@ class OrphanSweepTest {
     private boolean listingFails;
     private boolean repairing;
     private boolean comparing;
+    private Runnable afterACommand = () -> {};
     /** Questions that are answered before the leader is gone. */
     private int views = Integer.MAX_VALUE;
     private final OrphanSweep sweep = new OrphanSweep(Duration.ofHours(6), new OrphanSweep.Door() {
@@ -67,7 +68,11 @@ class OrphanSweepTest {
         public ClusterMap map() { return view(MetaReader::map); }
 
         @Override
-        public MutationAnswer submit(Command command) { return driver.lead(command); }
+        public MutationAnswer submit(Command command) {
+            MutationAnswer answer = driver.lead(command);
+            afterACommand.run();
+            return answer;
+        }
 
         @Override
         public Optional<String> waits() { return Optional.of("the clock jumped").filter(_ -> !timeCounts); }
@@ -106,6 +111,21 @@ class OrphanSweepTest {
 
         long condemnedBytes = driver.reading(reader -> reader.orphanBytes(StateDriver.disk(1)));
         assertThat(condemnedBytes).isEqualTo(orphans + 1);
+    }
+
+    @Test
+    void condemnsNoMoreOnADiskThatHasFailedMeanwhile() {
+        for (int i = 0; i < OrphanSweep.PAGE; i++) {
+            store(1, new ShardId(StateDriver.PG, driver.nextBlob(), 0), 1);
+        }
+        driver.renewSession();
+        afterACommand = () -> driver
+                .submitWithout(new Mutation.DiskChanged(StateDriver.disk(1), StateDriver.LIFE, DiskState.FAILED, "EIO"));
+
+        sweep.pass(_ -> true);
+
+        long condemnedBytes = driver.reading(reader -> reader.orphanBytes(StateDriver.disk(1)));
+        assertThat(condemnedBytes).isBetween(1L, OrphanSweep.PAGE / 2L);
     }
 
     /** A metadata answer of "unknown" for everything: nothing may be erased. */

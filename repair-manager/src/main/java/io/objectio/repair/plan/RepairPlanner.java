@@ -319,7 +319,7 @@ public final class RepairPlanner {
 
     /**
      * A disk that takes shards and has nothing to do with the blob: where each failure domain keeps to its bound if there is one, then on the host that has the fewest
-     * of its shards; which one, the blob decides. A shard that is good goes nowhere beyond the bound.
+     * of its shards, then one that is well; which one, the blob decides. A shard that is good goes nowhere beyond the bound.
      */
     private Optional<DiskId> standIn(RepairBlob blob, int index, boolean good, Set<DiskId> taken, List<Target> targets) {
         Map<String, Integer> onHost = new HashMap<>();
@@ -333,6 +333,7 @@ public final class RepairPlanner {
                 .filter(row -> map.writable(row.id()) && (!taken.contains(row.id()) || left.equals(Optional.of(row.id()))))
                 .min(Comparator.<DiskRow, Boolean>comparing(row -> !bound.allows(others, row))
                         .thenComparingInt(row -> onHost.getOrDefault(host(row), 0))
+                        .thenComparingInt(row -> reluctance(map, row.id()))
                         .thenComparingLong(row -> lot(row.id(), group.id().value() * DRAWS + id.counter() % DRAWS)))
                 .filter(row -> !good || bound.allows(others, row)).map(DiskRow::id);
     }

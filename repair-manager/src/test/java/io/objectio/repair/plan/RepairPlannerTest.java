@@ -239,6 +239,15 @@ class RepairPlannerTest {
     }
 
     @Test
+    void aSuspectDiskStandsInLast() {
+        states.put(6, DiskState.FULL);
+        states.put(7, DiskState.SUSPECT);
+        for (int counter = 0; counter < 50; counter++) {
+            assertThat(planner().plan(blob(counter, missing(5)), Set.of(), false).targets()).containsExactly(target(5, 8, Purpose.PLACE));
+        }
+    }
+
+    @Test
     void standInIsInARackThatMayHoldOneMoreThoughItsHostHasOne() {
         states.put(6, DiskState.FULL);
         // Racks of disks 1 2 7, 3 4 and 5 6 8: 7 has a host of its own, but the loss of its rack would be of three shards.
