@@ -38,9 +38,11 @@ class NamesakeTest {
         nodes.close();
     }
 
-    private String refusalOfOneWith(DiskId disk) throws Exception {
+    private String refusalOfOneWith(DiskId disk) throws Exception { return refusalOf("elsewhere:9200", "i", disk); }
+
+    private String refusalOf(String address, String host, DiskId disk) throws Exception {
         DiskReport open = NodeFixture.openDisk(disk, 1L << 40);
-        Mutation register = new Mutation.RegisterOsd(OSD, "elsewhere:9200", FailureDomain.ofHost("i"), List.of(open));
+        Mutation register = new Mutation.RegisterOsd(OSD, address, FailureDomain.ofHost(host), List.of(open));
         return nodes.submit(node.address(), SessionId.NONE, 0, register) instanceof MutationAnswer.Refused refused ? refused.message() : "";
     }
 
@@ -58,5 +60,11 @@ class NamesakeTest {
     void oneWithOtherDisksDoesNotTakeTheNameWhileTheRealOneRestarts() throws Exception {
         nodes.nanosAhead.set(Duration.ofSeconds(16).toNanos());
         assertThat(refusalOfOneWith(new DiskId(2, 0))).endsWith("give this one another name");
+    }
+
+    @Test
+    void aCopiedAddressDoesNotMakeItTheSameOsd() throws Exception {
+        assertThat(refusalOf("local:osd1", "i", new DiskId(2, 0))).endsWith("give this one another name");
+        assertThat(refusalOf("local:osd1", "h", new DiskId(2, 0))).as("its disks were replaced").isEmpty();
     }
 }

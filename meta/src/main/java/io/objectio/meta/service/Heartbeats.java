@@ -79,14 +79,18 @@ final class Heartbeats {
 
     /**
      * Refuses a process at another address than its name has: each of two would call the other's disks AWAY. An OSD that has moved brings disks with it, and is silent
-     * at its old address.
+     * at its old address. One whose file was copied, address and all, is told by its host.
      */
     Optional<MutationAnswer> namesake(ClusterMap map, Mutation.RegisterOsd asking, long now) {
         List<DiskId> disks = map.disks().stream().filter(disk -> disk.osd().equals(asking.osd())).map(DiskRow::id).toList();
         boolean stranger = !disks.isEmpty()
                 && asking.disks().stream().noneMatch(report -> report.mount().isPresent() && disks.contains(report.disk()));
-        return map.osd(asking.osd()).filter(row -> !row.address().equals(asking.address()))
-                .filter(row -> stranger || (row.state() == OsdState.UP && overdue(List.of(row), now).isEmpty()))
+        boolean otherHost = map.disks().stream()
+                .noneMatch(disk -> disk.osd().equals(asking.osd()) && disk.domain().host().equals(asking.domain().host()));
+        return map.osd(asking.osd()).filter(row -> {
+            boolean runs = row.state() == OsdState.UP && overdue(List.of(row), now).isEmpty();
+            return row.address().equals(asking.address()) ? stranger && otherHost && runs : stranger || runs;
+        })
                 .map(row -> new MutationAnswer.Refused(MetaError.NAME_IN_USE, row.id() + " is at " + row.address() + (stranger
                         ? ", and this process has none of its disks open: mount them, or give this one another name"
                         : ": if it has moved here, this passes within " + Durations.text(timeout.dividedBy(2)))));
