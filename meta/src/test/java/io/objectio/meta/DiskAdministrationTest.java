@@ -76,6 +76,9 @@ class DiskAdministrationTest {
         resources.add(node);
         meta = node.address();
         resources.add(fixture.network.serve("osd1", (request, _) -> {
+            if (request instanceof OsdRequest.Glance) {
+                return CompletableFuture.completedFuture(new OsdResponse.Glanced(OSD, List.of()));
+            }
             if (request instanceof ControlDisk order && !order.dryRun()) {
                 orders.add(order);
             }

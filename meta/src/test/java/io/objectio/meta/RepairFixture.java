@@ -63,6 +63,8 @@ final class RepairFixture implements AutoCloseable {
     final SessionId session;
     /** What the node's wall clock is ahead. */
     volatile Duration clockAhead = Duration.ZERO;
+    /** What the OSD's scrubs have found. */
+    volatile List<OsdResponse.WrongBlobs> wrongBlobs = List.of();
     private final Path directory;
     private final MetaServiceConfig service;
     private NodeFixture.Node node;
@@ -96,6 +98,7 @@ final class RepairFixture implements AutoCloseable {
         return switch (request) {
             case OsdRequest.DescribeShard asked when manifests.containsKey(asked.shard().blob()) ->
                 new OsdResponse.Described(10, 11, Objects.requireNonNull(manifests.get(asked.shard().blob())));
+            case OsdRequest.Glance _ -> new OsdResponse.Glanced(new OsdId("osd1"), wrongBlobs);
             case OsdRequest.ListShards _ -> new OsdResponse.ShardPage(
                     inventory.stream().map(shard -> new OsdResponse.ShardEntry(shard, 10, 11 + shard.index())).toList(), false);
             case OsdRequest.VerifyShards(var _, var shards) -> new OsdResponse.Verified(shards
@@ -125,6 +128,9 @@ final class RepairFixture implements AutoCloseable {
     void recover() throws Exception {
         node.close();
         node = start(config().withBegin(new RaftMemberConfig.Begin.AsSurvivor(true, _ -> 2)));
+    }
+
+        return ((MetaService) node.node().handler()).read((reader, _) -> reader.openFindings().size());
     }
 
     String metrics() {

@@ -26,6 +26,7 @@ import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.DiskStoreOpener;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcHandler;
 import io.objectio.protocol.rpc.Silence;
@@ -133,7 +134,7 @@ public final class OsdNode implements AutoCloseable {
                 healing.clock(), ticker, scheduler);
         this.served = new OsdHandler(disks, fence,
                 new OsdHandler.Services(new Rebuilds(healing.codecs(), healing.memory(), fence, rpc, scheduler), orders, scrubs,
-                        this::generation),
+                        this::generation, () -> new OsdResponse.Glanced(settings.osd(), scrubs.wrongBlobs())),
                 ticker, scheduler);
         this.handler = drills ? silence.incoming(served) : served;
         this.reporter = new MetaReporter(

@@ -4,6 +4,7 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.Writability;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
@@ -25,6 +26,7 @@ import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
+import io.objectio.protocol.rpc.RpcException;
 import io.objectio.protocol.rpc.RpcPeer;
 import java.time.Duration;
 import java.util.Comparator;
@@ -37,6 +39,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the CLI. Each request runs on a virtual thread and reads like straight code; a follower passes it on to the leader. */
 final class AdminService implements AutoCloseable {
@@ -96,8 +99,8 @@ final class AdminService implements AutoCloseable {
         Optional<String> leader = metaLog.leaderElsewhere();
         if (leader.isPresent() && peer.role() != RpcPeer.Role.META) {
             return rpc.call(leader.get(), request, FORWARD_DEADLINE)
-                    .exceptionally(failure -> new MetaResponse.Failed(MetaError.NO_QUORUM,
-                            "the leader at " + leader.get() + " does not answer: " + failure));
+                    .exceptionally(failure -> unanswered(request, RpcException.causeOf(failure),
+                            "the leader at " + leader.get() + " does not answer"));
         }
         return CompletableFuture.supplyAsync(() -> answered(request), threads)
                 .exceptionally(failure -> MetaLog.failure(failure, true));
@@ -108,8 +111,14 @@ final class AdminService implements AutoCloseable {
             return answer(request);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new MetaResponse.Failed(MetaError.NO_QUORUM, "this metadata node is stopping");
+            return unanswered(request, e, "this metadata node is stopping");
         }
+    }
+
+    /** NO_QUORUM says that nothing was done: the CLI then puts the request to the next node. */
+    static Message unanswered(AdminRequest request, @Nullable Throwable failure, String what) {
+        boolean untouched = !request.changes() || (failure instanceof RpcException call && !call.code().mayHaveHappened());
+        return new MetaResponse.Failed(untouched ? MetaError.NO_QUORUM : MetaError.INDETERMINATE, what + ": " + failure);
     }
 
     private Message answer(AdminRequest request) throws InterruptedException {
@@ -118,9 +127,8 @@ final class AdminService implements AutoCloseable {
             case AdminRequest.ListDisks(var osd) -> reads.view(reader -> listDisks(reader, osd)).join();
             case AdminRequest.GetMetaStatus _ -> groupReport.own();
             case AdminRequest.GetClusterStatus _ -> {
-                long wrongBlobs = scrubAdmin.wrongBlobs();
                 RollCall roll = diskAdministration.rollCall();
-                yield reads.view(reader -> clusterStatus(reader, wrongBlobs, roll)).join();
+                yield reads.view(reader -> clusterStatus(reader, roll)).join();
             }
             case AdminRequest.VerifyObject(var bucket, var key, var from) -> verifier.object(bucket, key, from);
             case AdminRequest.VerifyFull(var cursor) -> verifier.page(cursor);
@@ -189,7 +197,7 @@ final class AdminService implements AutoCloseable {
                 reader.failedByOperator(row) ? "failed by operator" : reported, report.map(DiskReport::pace).orElse(DiskPace.UNKNOWN));
     }
 
-    private Message clusterStatus(MetaReader reader, long wrongBlobs, RollCall roll) {
+    private Message clusterStatus(MetaReader reader, RollCall roll) {
         ClusterMap map = cache.map(reader);
         Counts counts = desk.health(reader, map);
         long writable = map.pgs().stream().filter(pg -> map.writability(pg) == Writability.WRITABLE).count();
@@ -203,9 +211,11 @@ final class AdminService implements AutoCloseable {
                 heartbeats.reportsNow(ticker.nanos()).stream().filter(DiskReport::knowsItsSpace)
                         .collect(Collectors.toMap(DiskReport::disk, DiskReport::freeBytes, Math::min)),
                 new AdminResponse.Alarms(
-                        Stream.concat(heartbeats.overdue(map.osds(), ticker.nanos()).stream(), roll.silent().stream()).distinct().sorted()
+                        Stream.concat(heartbeats.overdue(map.osds(), ticker.nanos()).stream(), roll.silent().stream())
+                                .filter(osd -> map.osd(osd).filter(row -> row.state() == OsdState.UP).isPresent()).distinct().sorted()
                                 .toList(),
-                        heartbeats.ledForATimeout(ticker.nanos()) && TopologyAdmin.gateways(reader).isEmpty(), wrongBlobs,
+                        heartbeats.ledForATimeout(ticker.nanos()) && TopologyAdmin.gateways(reader).isEmpty(),
+                        scrubAdmin.wrongBlobs(map, roll),
                         orphans.alarm()));
     }
 

@@ -27,7 +27,6 @@ final class ScrubAdmin {
     private static final Logger log = LoggerFactory.getLogger(ScrubAdmin.class);
     /** An OSD that is there answers in milliseconds; one that is not must not hold up the others' figures. */
     private static final Duration DEADLINE = Duration.ofSeconds(5);
-    private static final Duration GLANCE = Duration.ofMillis(500);
 
     private final FreshReads reads;
     private final StateCache cache;
@@ -63,19 +62,11 @@ final class ScrubAdmin {
         return new ScrubsAre(asked.stream().map(CompletableFuture::join).toList());
     }
 
-    /** Blobs that are not what was committed, by the last word of each disk that came at once. */
-    long wrongBlobs() {
-        ClusterMap map = reads.view(cache::map).join();
+    /** Blobs that are not what was committed, by the last word of each disk. */
+    long wrongBlobs(ClusterMap map, RollCall roll) {
         // A disk that is gone counts until its slots have moved.
         wrongBlobs.entrySet().removeIf(one -> one.getValue() == 0 || map.pgs().stream().noneMatch(pg -> pg.names(one.getKey())));
-        DiskCalls quick = new DiskCalls(calls.rpc(), GLANCE);
-        List<CompletableFuture<Void>> asked = map.disks().stream()
-                .map(disk -> quick.ask(map, new ControlScrub(disk.id(), ScrubOrder.STATUS)).thenAccept(answer -> {
-                    if (answer instanceof OsdResponse.ScrubIs(var status)) {
-                        wrongBlobs.put(disk.id(), status.blobsWrong());
-                    }
-                })).toList();
-        asked.forEach(CompletableFuture::join);
+        roll.wrong().forEach(one -> wrongBlobs.put(one.disk(), one.count()));
         return wrongBlobs.values().stream().mapToLong(Long::longValue).sum();
     }
 

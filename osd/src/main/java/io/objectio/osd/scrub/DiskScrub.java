@@ -6,6 +6,7 @@ import io.objectio.common.time.Ticker;
 import io.objectio.osd.store.DiskStore;
 import io.objectio.protocol.osd.OsdRequest.ScrubOrder;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
+import io.objectio.protocol.osd.OsdResponse.WrongBlobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -141,6 +142,11 @@ final class DiskScrub {
                 around.settings().bytesPerSecond(),
                 next(around.clock().now()),
                 !usable() ? "the disk is " + store.stats().state() + ": " + store.stats().stateCause() : state.wanted() ? note : "");
+    }
+
+    /** Empty until its note is read. */
+    synchronized Optional<WrongBlobs> wrongBlobs() {
+        return loaded ? Optional.of(new WrongBlobs(store.identity().disk(), state.wrong().size())) : Optional.empty();
     }
 
     /** Ends the thread; done when it has noted its cursor. */

@@ -9,6 +9,7 @@ import io.objectio.osd.service.ScrubControl;
 import io.objectio.osd.store.DiskStore;
 import io.objectio.protocol.osd.OsdRequest.ScrubOrder;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
+import io.objectio.protocol.osd.OsdResponse.WrongBlobs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,11 @@ public final class Scrubs implements ScrubControl, AutoCloseable {
             }
             return scrub.status();
         });
+    }
+
+    /** Waits for no disk. */
+    public List<WrongBlobs> wrongBlobs() {
+        return scrubs.values().stream().flatMap(scrub -> scrub.wrongBlobs().stream()).toList();
     }
 
     /** Of the store as it is open now; a disk that was opened anew begins with its note. */

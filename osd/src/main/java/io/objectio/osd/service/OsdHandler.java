@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * Answers every request to an OSD. A damaged shard is answered CORRUPT and left where it is: its good granules may be the last source of a
@@ -39,7 +40,8 @@ public final class OsdHandler implements RpcHandler {
     private final ForegroundWatch foreground;
 
     /** Who does what is not done by a disk's store alone. */
-    public record Services(Rebuilder rebuilder, DiskControl control, ScrubControl scrubs, IntSupplier generation) {}
+    public record Services(Rebuilder rebuilder, DiskControl control, ScrubControl scrubs, IntSupplier generation,
+            Supplier<OsdResponse.Glanced> glance) {}
 
     public OsdHandler(Disks disks, WriteFence fence, Services services, Ticker ticker, Scheduler scheduler) {
         this.disks = disks;
@@ -56,7 +58,7 @@ public final class OsdHandler implements RpcHandler {
     public void tick() { writes.tick(); }
 
     @Override
-    public boolean isVital(Message request) { return request instanceof OsdRequest.AbandonShard; }
+    public boolean isVital(Message request) { return request instanceof OsdRequest.AbandonShard || request instanceof OsdRequest.Glance; }
 
     @Override
     public CompletionStage<Message> handle(Message request, RpcPeer peer) {
@@ -77,6 +79,9 @@ public final class OsdHandler implements RpcHandler {
         }
         if (asked instanceof OsdRequest.GetGeneration) {
             return done(generation());
+        }
+        if (asked instanceof OsdRequest.Glance) {
+            return done(services.glance().get());
         }
         Optional<DiskStore> store = disks.find(asked.disk());
         if (store.isEmpty()) {
@@ -115,6 +120,7 @@ public final class OsdHandler implements RpcHandler {
             case OsdRequest.ControlDisk order -> services.control().control(order);
             case OsdRequest.ArmFault order -> services.control().fault(order);
             case OsdRequest.GetGeneration() -> done(generation());
+            case OsdRequest.Glance() -> done(services.glance().get());
             case OsdRequest.DescribeShard(_, var shard) -> store.describe(shard).thenApply(Reasons::of);
             case OsdRequest.RebuildShards rebuild -> rebuild(store, rebuild);
             case OsdRequest.SumBlob sum -> services.rebuilder().sum(sum);
@@ -167,7 +173,7 @@ public final class OsdHandler implements RpcHandler {
             case GATEWAY -> switch (request) {
                 case WriteCell _,OsdRequest.AbandonShard _,ReadCell _,OsdRequest.VerifyShards _,OsdRequest.ListShards _,OsdRequest.DescribeShard _ ->
                     true;
-                case OsdRequest.DeleteShards _,OsdRequest.RebuildShards _,OsdRequest.ControlDisk _,OsdRequest.ArmFault _,OsdRequest.ControlScrub _,OsdRequest.ReadShards _,OsdRequest.SumBlob _,OsdRequest.GetGeneration _ ->
+                case OsdRequest.DeleteShards _,OsdRequest.RebuildShards _,OsdRequest.ControlDisk _,OsdRequest.ArmFault _,OsdRequest.ControlScrub _,OsdRequest.ReadShards _,OsdRequest.SumBlob _,OsdRequest.GetGeneration _,OsdRequest.Glance _ ->
                     false;
             };
             case OSD, REPAIR -> !ofMeta(request);

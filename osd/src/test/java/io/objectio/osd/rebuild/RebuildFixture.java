@@ -141,7 +141,10 @@ final class RebuildFixture {
                 public CompletableFuture<OsdResponse> fault(OsdRequest.ArmFault order) { throw new AssertionError("not asked here"); }
             }, (_, _) -> {
                 throw new AssertionError("nothing is scrubbed here");
-            }, () -> 1), Ticker.system(), scheduler);
+            }, () -> 1,
+                    () -> {
+                        throw new AssertionError("not asked here");
+                    }), Ticker.system(), scheduler);
             registration = network.serve(osd.name(), handler, executor, 16_384);
         }
 

@@ -17,6 +17,7 @@ import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.Shards;
 import io.objectio.protocol.osd.OsdRequest.ScrubOrder;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
+import io.objectio.protocol.osd.OsdResponse.WrongBlobs;
 import io.objectio.protocol.wire.FieldWriter;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -100,6 +101,7 @@ class ScrubsTest extends ScrubFixture {
         assertThat(blobs).filteredOn(blob -> !blob.equals(wrong)).as("all others, each once in four passes").doesNotHaveDuplicates()
                 .hasSize(firsts - 1);
         assertThat(awaitEnd(scrubs, store).blobsWrong()).isEqualTo(1);
+        assertThat(scrubs.wrongBlobs()).containsExactly(new WrongBlobs(store.identity().disk(), 1));
         scrubs.close();
     }
 

@@ -92,7 +92,10 @@ class OsdHandlerTest {
         }
     }, new NoOrders(), (_, _) -> {
         throw new AssertionError("not asked here");
-    }, () -> 1), time, time);
+    }, () -> 1,
+            () -> {
+                throw new AssertionError("not asked here");
+            }), time, time);
     private int payloadsHeld;
 
     @BeforeEach

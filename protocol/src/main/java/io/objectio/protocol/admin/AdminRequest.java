@@ -11,6 +11,24 @@ import java.util.Optional;
 
 /** Requests of the CLI to meta's port 9101. Only an account with policy ADMIN (or a node of the cluster) may ask them. */
 public sealed interface AdminRequest extends Message {
+    /** Could carrying it out twice, or an answer that is lost, matter? What only has damage repaired does not count. */
+    default boolean changes() {
+        return switch (this) {
+            case ListOsds _,ListDisks _,GetMetaStatus _,GetClusterStatus _,VerifyObject _,VerifyFull _,ListUsers _,GetRepairStatus _ ->
+                false;
+            case ListRepairs _,ListLostObjects _,RepairObject _,GetDrains _,GetTopology _,CheckStop _,GetGcStatus _ -> false;
+            case AddUser _,TestDiskFault _,RepairControl _,StartRepair _,UndrainDisks _,ResumeGc _,OfGroup _ -> true;
+            case Reconcile order -> !order.dryRun();
+            case FailDisk order -> !order.dryRun();
+            case InitDisk order -> !order.dryRun();
+            case AddDisk order -> !order.dryRun();
+            case DrainDisks order -> !order.dryRun();
+            case RemoveDisks order -> !order.dryRun();
+            case ControlRebalance order -> !order.dryRun() && order.action() != RebalanceAction.STATUS;
+            case ControlScrubs order -> order.order() != OsdRequest.ScrubOrder.STATUS;
+        };
+    }
+
     /** Answer: OsdsAre. */
     record ListOsds() implements AdminRequest {}
 

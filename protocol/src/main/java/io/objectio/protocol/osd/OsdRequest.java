@@ -133,6 +133,12 @@ public sealed interface OsdRequest extends Message {
         public DiskId disk() { return NO_DISK; }
     }
 
+    /** Who answers at this address, and what its scrubs have found; out of memory. Answer: Glanced. */
+    record Glance() implements OsdRequest {
+        @Override
+        public DiskId disk() { return NO_DISK; }
+    }
+
     /** In place of a disk where there is none yet. */
     DiskId NO_DISK = new DiskId(0, 0);
 

@@ -4,6 +4,7 @@ import io.objectio.common.buffer.Bytes;
 import io.objectio.common.buffer.Payload;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.OsdId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.rpc.Message;
 import java.time.Instant;
@@ -97,6 +98,14 @@ public sealed interface OsdResponse extends Message {
 
     /** 0: it has heard of none. */
     record GenerationIs(int generation) implements OsdResponse {}
+
+    /** wrong: of each open disk whose scrub has read its note. */
+    record Glanced(OsdId osd, List<WrongBlobs> wrong) implements OsdResponse {
+        public Glanced { wrong = List.copyOf(wrong); }
+    }
+
+    /** As {@link ScrubStatus#blobsWrong}. */
+    record WrongBlobs(DiskId disk, long count) {}
 
     /**
      * The scrub of one disk.

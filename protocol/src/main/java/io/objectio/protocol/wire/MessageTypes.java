@@ -25,6 +25,7 @@ final class MessageTypes {
     static final int ARM_FAULT = 0x013d;
     static final int SUM_BLOB = 0x013e;
     static final int GET_GENERATION = 0x0148;
+    static final int GLANCE = 0x0149;
 
     static final int CELL_RECEIVED = 0x0201;
     static final int SHARD_DURABLE = 0x0202;
@@ -41,6 +42,7 @@ final class MessageTypes {
     static final int SHARDS_DATA = 0x023e;
     static final int BLOB_SUMMED = 0x023f;
     static final int GENERATION_IS = 0x024a;
+    static final int GLANCED = 0x024b;
 
     static final int SUBMIT = 0x0301;
     static final int RENEW_SESSION = 0x0302;

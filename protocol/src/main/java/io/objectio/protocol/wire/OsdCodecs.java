@@ -55,6 +55,7 @@ final class OsdCodecs {
             case OsdRequest.RebuildShards _ -> MessageTypes.REBUILD_SHARDS;
             case OsdRequest.ControlScrub _ -> MessageTypes.CONTROL_SCRUB;
             case OsdRequest.GetGeneration _ -> MessageTypes.GET_GENERATION;
+            case OsdRequest.Glance _ -> MessageTypes.GLANCE;
             case OsdRequest.ReadShards _ -> MessageTypes.READ_SHARDS;
             case OsdRequest.SumBlob _ -> MessageTypes.SUM_BLOB;
         };
@@ -87,7 +88,7 @@ final class OsdCodecs {
             case OsdRequest.DescribeShard(_, var shard) -> out.shard(shard);
             case OsdRequest.RebuildShards(_, var blobs) -> out.list(blobs, RebuildCodec::putBlob);
             case OsdRequest.ControlScrub(_, var order) -> Fields.putEnum(out, order);
-            case OsdRequest.GetGeneration() -> {
+            case OsdRequest.GetGeneration _,OsdRequest.Glance _ -> {
             }
             case OsdRequest.ReadShards(_, var shards) -> out.list(shards, FieldWriter::shard);
             case OsdRequest.SumBlob sum -> RebuildCodec.putSum(out, sum);
@@ -149,6 +150,10 @@ final class OsdCodecs {
                 DiskId _ = Fields.getDisk(in);
                 yield Optional.of(new OsdRequest.GetGeneration());
             }
+            case MessageTypes.GLANCE -> {
+                DiskId _ = Fields.getDisk(in);
+                yield Optional.of(new OsdRequest.Glance());
+            }
             case MessageTypes.READ_SHARDS -> {
                 DiskId disk = Fields.getDisk(in);
                 yield Optional.of(new OsdRequest.ReadShards(disk, in.list(FieldReader::shard)));
@@ -191,6 +196,7 @@ final class OsdCodecs {
             case OsdResponse.Rebuilt _ -> MessageTypes.REBUILT;
             case OsdResponse.ScrubIs _ -> MessageTypes.SCRUB_IS;
             case OsdResponse.GenerationIs _ -> MessageTypes.GENERATION_IS;
+            case OsdResponse.Glanced _ -> MessageTypes.GLANCED;
             case OsdResponse.ShardsData _ -> MessageTypes.SHARDS_DATA;
             case OsdResponse.BlobSummed _ -> MessageTypes.BLOB_SUMMED;
         };
@@ -219,6 +225,13 @@ final class OsdCodecs {
             }
             case OsdResponse.ScrubIs(var status) -> RebuildCodec.putScrub(out, status);
             case OsdResponse.GenerationIs(var generation) -> out.u16(generation);
+            case OsdResponse.Glanced(var osd, var wrong) -> {
+                Fields.putOsd(out, osd);
+                out.list(wrong, (row, one) -> {
+                    Fields.putDisk(row, one.disk());
+                    row.i64(one.count());
+                });
+            }
             case OsdResponse.ShardsData(var parts, _) -> out.list(parts, RebuildCodec::putPart);
             case OsdResponse.BlobSummed(var plain, var shards, var md5s) -> out.i32(plain).crcs(shards).list(md5s, FieldWriter::bytes);
         }
@@ -261,6 +274,8 @@ final class OsdCodecs {
             }
             case MessageTypes.SCRUB_IS -> Optional.of(new OsdResponse.ScrubIs(RebuildCodec.getScrub(in)));
             case MessageTypes.GENERATION_IS -> Optional.of(new OsdResponse.GenerationIs(in.u16()));
+            case MessageTypes.GLANCED -> Optional.of(
+                    new OsdResponse.Glanced(Fields.getOsd(in), in.list(row -> new OsdResponse.WrongBlobs(Fields.getDisk(row), row.i64()))));
             case MessageTypes.SHARDS_DATA -> Optional.of(new OsdResponse.ShardsData(in.list(RebuildCodec::getPart), payload));
             default -> Optional.empty();
         };

@@ -161,6 +161,8 @@ final class Samples {
                 new OsdResponse.ScrubIs(SCRUB),
                 new OsdRequest.GetGeneration(),
                 new OsdResponse.GenerationIs(3),
+                new OsdRequest.Glance(),
+                new OsdResponse.Glanced(new OsdId("osd1"), List.of(new OsdResponse.WrongBlobs(DISK, 2))),
                 new OsdResponse.Described(4096, -2, Bytes.of(new byte[]{9, 8, 7})),
                 new OsdResponse.BlobSummed(-3, CrcList.of(1, 2, 3, 4, 5, 6), List.of(Bytes.of(new byte[]{1, 2}))),
                 new OsdResponse.Rebuilt(List.of(new RebuildResult(PG, BLOB,
