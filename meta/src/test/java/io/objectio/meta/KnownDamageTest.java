@@ -1,6 +1,7 @@
 package io.objectio.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
@@ -63,6 +64,28 @@ class KnownDamageTest {
         assertThat(missing()).containsExactly(1L, 1L, 0L);
         end(check, "");
         assertThat(missing()).containsExactly(2L, 0L, 0L);
+    }
+
+    @Test
+    @DisplayName("S30: a finding outlasts its leader, and is forgotten for good once it is mended")
+    void outlastsItsLeader() throws Exception {
+        find(1, disk(1));
+        await().until(() -> store.keptFindings() == 1);
+        store.restart();
+        assertThat(missing()).containsExactly(1L, 1L, 0L);
+
+        end(store.awaitTask("rm1", RepairTask.Check.class), "");
+        await().until(() -> store.keptFindings() == 0);
+        store.restart();
+        assertThat(missing()).containsExactly(2L, 0L, 0L);
+    }
+
+    @Test
+    void moreFindingsThanOneCommandHoldsAreAllKept() throws Exception {
+        for (int from = 100; from < 2_600; from += 250) {
+            findInOtherBlobs(from, from + 250);
+        }
+        await().until(() -> store.keptFindings() == 2_500);
     }
 
     @Test

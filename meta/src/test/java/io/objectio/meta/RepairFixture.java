@@ -22,6 +22,7 @@ import io.objectio.common.net.FreePorts;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.raft.RaftMemberConfig;
+import io.objectio.meta.service.MetaService;
 import io.objectio.meta.service.MetaServiceConfig;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
@@ -130,6 +131,8 @@ final class RepairFixture implements AutoCloseable {
         node = start(config().withBegin(new RaftMemberConfig.Begin.AsSurvivor(true, _ -> 2)));
     }
 
+    /** In the state. */
+    int keptFindings() {
         return ((MetaService) node.node().handler()).read((reader, _) -> reader.openFindings().size());
     }
 

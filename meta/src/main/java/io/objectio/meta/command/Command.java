@@ -14,6 +14,7 @@ import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.Mutation;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,6 +70,14 @@ public sealed interface Command {
         public KeepDamaged {
             found = List.copyOf(found);
             mended = List.copyOf(mended);
+        }
+    }
+
+    /** The leader's open findings, for who leads next: those that have come, and those that are done with. May be repeated. */
+    record KeepFindings(List<Finding> open, List<ShardId> settled) implements LeaderCommand {
+        public KeepFindings {
+            open = List.copyOf(open);
+            settled = List.copyOf(settled);
         }
     }
 

@@ -28,6 +28,7 @@ import io.objectio.meta.command.Command.ExpireUploads;
 import io.objectio.meta.command.Command.GarbageBlob;
 import io.objectio.meta.command.Command.InitCluster;
 import io.objectio.meta.command.Command.KeepDamaged;
+import io.objectio.meta.command.Command.KeepFindings;
 import io.objectio.meta.command.Command.MarkFull;
 import io.objectio.meta.command.Command.Orphan;
 import io.objectio.meta.command.Command.Outside;
@@ -76,6 +77,7 @@ import java.util.List;
  * 100d AdoptObjects : the same | list of (seconds 8 | nanoseconds 4)
  * 1015 SetRepair    : as {@link RepairSettingsCodec} draws it
  * 1016 KeepDamaged  : list of (PG 8, blob 16, slot 1 | disk known 1, disk 16 | problem text) | list of (PG 8, blob 16, slot 1)
+ * 1017 KeepFindings : list of (PG 8, blob 16, slot 1 | disk 16 | kind 1) | list of (PG 8, blob 16, slot 1)
  * 1020 CondemnBlobs : window, ms 8 | list of (PG 8 | blob 16 | since, ms 8)
  * 1021 ExpireUploads: age, ms 8 | list of (bucket 8 | key text | upload id text | completed, ms 8)
  * 1022 ResumeRemoval: generation 2
@@ -96,6 +98,7 @@ public final class LogEntryCodec {
     static final int CONTINUE_TASK = MutationCodec.FIRST_FREE_TYPE + 4;
     static final int SET_REPAIR = MutationCodec.FIRST_FREE_TYPE + 0x15;
     static final int KEEP_DAMAGED = MutationCodec.FIRST_FREE_TYPE + 0x16;
+    static final int KEEP_FINDINGS = MutationCodec.FIRST_FREE_TYPE + 0x17;
     static final int BEGIN_MOVE = MutationCodec.FIRST_FREE_TYPE + 5;
     static final int RETARGET_MOVE = MutationCodec.FIRST_FREE_TYPE + 6;
     static final int END_MOVE = MutationCodec.FIRST_FREE_TYPE + 7;
@@ -232,6 +235,10 @@ public final class LogEntryCodec {
                 out.list(mended, FieldWriter::shard);
                 yield KEEP_DAMAGED;
             }
+            case KeepFindings(var open, var settled) -> {
+                out.list(open, Fields::putFinding).list(settled, FieldWriter::shard);
+                yield KEEP_FINDINGS;
+            }
             case BeginMove(var pg, var slot, var from, var to, var epoch) -> {
                 putMove(out, pg, slot, from, to, epoch);
                 yield BEGIN_MOVE;
@@ -328,6 +335,7 @@ public final class LogEntryCodec {
             case SET_REPAIR -> new SetRepair(RepairSettingsCodec.get(in));
             case KEEP_DAMAGED -> new KeepDamaged(
                     in.list(one -> new DamagedShard(one.shard(), one.optional(Fields::getDisk), one.text())), in.list(FieldReader::shard));
+            case KEEP_FINDINGS -> new KeepFindings(in.list(Fields::getFinding), in.list(FieldReader::shard));
             case BEGIN_MOVE -> new BeginMove(in.pg(), in.u8(), Fields.getDisk(in), Fields.getDisk(in), Fields.getEpoch(in));
             case RETARGET_MOVE -> new RetargetMove(in.pg(), in.u8(), Fields.getDisk(in), Fields.getDisk(in), Fields.getEpoch(in));
             case END_MOVE -> new EndMove(in.pg(), in.u8(), Fields.getDisk(in), Fields.getDisk(in), Fields.getEpoch(in));

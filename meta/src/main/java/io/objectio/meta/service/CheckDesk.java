@@ -49,6 +49,8 @@ final class CheckDesk {
     private final Map<Long, RepairChecks> leased = new HashMap<>();
     private long lastNumber;
     private boolean keeping;
+    /** It has taken over the findings that earlier leaders left. */
+    private boolean inherited;
 
     /** submit: to the log. underLock: runs what follows its answers, on another thread, as none of Raft may wait for the lock. */
     CheckDesk(RepairLeases leases, StateCache cache, Function<Command, CompletableFuture<MutationAnswer>> submit, Executor underLock) {
@@ -59,7 +61,43 @@ final class CheckDesk {
     }
 
     /** How many were news. */
-    int report(ClusterMap map, List<Finding> found) { return findings.report(map, found); }
+    int report(ClusterMap map, List<Finding> found) {
+        int news = findings.report(map, found);
+        keepFindings();
+        return news;
+    }
+
+    /** For a leader only, by a view that has all of earlier terms. */
+    void keepFindings(MetaReader reader, ClusterMap map) {
+        if (!inherited) {
+            List<Finding> left = reader.openFindings();
+            findings.report(map, left.stream().filter(finding -> !open.has(finding.shard())).toList());
+            left.forEach(open.kept()::hasRow);
+            inherited = true;
+        }
+        keepFindings();
+    }
+
+    private void keepFindings() {
+        KeptFindings kept = open.kept();
+        kept.next().ifPresent(command -> {
+            var _ = submit.apply(command).whenCompleteAsync((answer, failure) -> {
+                kept.ended(command, answer instanceof MutationAnswer.Done);
+                if (answer instanceof MutationAnswer.Done) {
+                    keepFindings();
+                } else {
+                    log.debug("findings were not kept, tried again soon reason={}", failure == null ? answer : failure.getMessage());
+                }
+            }, underLock);
+        });
+    }
+
+    /** Also on a follower, and before a new leader has taken them over. */
+    List<Finding> openFindings(MetaReader reader) {
+        return inherited
+                ? open.all()
+                : Stream.concat(open.all().stream(), reader.openFindings().stream().filter(finding -> !open.has(finding.shard()))).toList();
+    }
 
     CompletableFuture<List<RepairReport.Shard>> ask(List<CheckedBlob> blobs) {
         List<CompletableFuture<List<RepairReport.Shard>>> answers = new ArrayList<>();
@@ -82,13 +120,17 @@ final class CheckDesk {
         findings.again(map, open.wake(map, now));
     }
 
-    /** By this map other findings may be the most urgent. */
-    void hurry(ClusterMap map) { findings.hurry(map, open.all()); }
+    /** By this map some findings may be done with, and others the most urgent. */
+    void mapChanged(ClusterMap map) {
+        open.settleRebuilt(map);
+        findings.hurry(map, open.all());
+    }
 
     /** Forgets all; who waits for a check is told so. */
     void clear() {
         hints.clear();
         open.clear();
+        inherited = false;
         damaged.clear();
         Stream.concat(asked.stream(), leased.values().stream()).filter(RepairChecks.Asked.class::isInstance)
                 .forEach(one -> ((RepairChecks.Asked) one).answer().cancel(false));

@@ -118,7 +118,7 @@ final class DiskAdministration {
         }
         DiskRow disk = found.get();
         ClusterMap without = without(map, disk);
-        List<Finding> findings = desk.openFindings();
+        List<Finding> findings = desk.openFindings(reader);
         Counts before = reader.health(map, findings);
         Counts after = reader.health(without, findings);
         // What is unreadable only while disks are away would stay so.

@@ -26,8 +26,9 @@ final class FindingChecks {
         this.open = open;
     }
 
-    /** How many were news. */
-    int report(ClusterMap map, List<Finding> found) {
+    /** How many were news. Those of a group that a recovery has forgotten could never be checked. */
+    int report(ClusterMap map, List<Finding> reported) {
+        List<Finding> found = reported.stream().filter(finding -> map.pg(finding.shard().pg()).isPresent()).toList();
         int news = hints.add(found);
         found.stream().filter(finding -> hints.has(finding.shard())).forEach(open::add);
         hurry(map, found);

@@ -111,7 +111,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.rest = new RoundRest(config);
         this.mapWaiters = new ChangeWaiters<>(scheduler, config.maxWaiting());
         this.accountWaiters = new ChangeWaiters<>(scheduler, config.maxWaiting());
-        this.desk = new RepairDesk(() -> metaLog.member().status().term(), metaLog::submit, Thread::startVirtualThread, cache, ticker);
+        this.desk = new RepairDesk(() -> metaLog.member().status().term(), () -> metaLog.member().status().ready(), metaLog::submit,
+                Thread::startVirtualThread, cache, ticker);
         this.reads = new FreshReads(metaLog, config.readThreads(), Thread.ofPlatform().name("meta-read-", 0).daemon().factory(), faults);
         this.walks = new FreshReads(metaLog, config.readThreads(), LowPriority.threads("meta-walk-"), faults);
         this.work = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("meta-leader-work").daemon().factory());
@@ -382,10 +383,14 @@ public final class MetaService implements RpcHandler, AutoCloseable {
             }
             rest.ended(leaderWork.idle(), ticker.nanos());
             desk.reign();
+            boolean leads = metaLog.member().status().ready();
             try (MetaReader reader = metaLog.read()) {
                 if (reader.initialised()) {
                     desk.expire(reader);
-                    orphans.tick(!closed && metaLog.member().status().ready(), cache.map(reader), ticker.nanos());
+                    if (leads) {
+                        desk.keepFindings(reader);
+                    }
+                    orphans.tick(!closed && leads, cache.map(reader), ticker.nanos());
                 }
             }
         } catch (StoreFailure e) {

@@ -37,6 +37,7 @@ final class OpenFindings {
     private final Set<ShardId> awake = new HashSet<>();
     /** Tried seldom: no slot names a stand-in either, and that may be waited for. */
     private final Set<ShardId> triedWithoutDisk = new HashSet<>();
+    private KeptFindings kept = new KeptFindings(open);
     private int wakings;
     private int settledAwake;
     private long restingSince;
@@ -44,14 +45,17 @@ final class OpenFindings {
 
     /** The caller sees to it that the shard is checked. */
     void add(Finding finding) {
-        if (open.size() < RepairHints.MAX_HINTS || open.containsKey(finding.shard())) {
-            open.put(finding.shard(), finding);
+        boolean fits = open.size() < RepairHints.MAX_HINTS || open.containsKey(finding.shard());
+        if (fits && !finding.equals(open.put(finding.shard(), finding))) {
+            kept.changed(finding.shard());
         }
     }
 
     /** It is good, or deleted, or the rows tell of it now. */
     void settle(ShardId shard) {
-        open.remove(shard);
+        if (open.remove(shard) != null) {
+            kept.changed(shard);
+        }
         triedWithoutDisk.remove(shard);
         settledAwake += awake.remove(shard) ? 1 : 0;
         resting.remove(shard);
@@ -67,7 +71,17 @@ final class OpenFindings {
         }
     }
 
-    /** Those to be checked again, the longest resting first. What lay on a disk that has FAILED is left to the rebuild of that disk. */
+    /** What lies on a FAILED disk is left to the rebuild of that disk. It is kept until that has ended: the disk may come back first, damage and all. */
+    void settleRebuilt(ClusterMap map) {
+        for (ShardId shard : List.copyOf(resting)) {
+            DiskId disk = Objects.requireNonNull(open.get(shard)).disk();
+            if (isOnFailedDisk(map, shard) && map.pg(shard.pg()).filter(pg -> pg.names(disk)).isEmpty()) {
+                settle(shard);
+            }
+        }
+    }
+
+    /** Those to be checked again, the longest resting first. */
     List<ShardId> wake(ClusterMap map, long now) {
         if (now - restingSince < REST.toNanos() && settledAwake < MAX_WOKEN / 2) {
             return List.of();
@@ -76,14 +90,13 @@ final class OpenFindings {
         if (++wakings % RESTS_WITHOUT_DISK == 0) {
             triedWithoutDisk.clear();
         }
+        settleRebuilt(map);
         awake.clear();
         settledAwake = 0;
         List<ShardId> woken = new ArrayList<>();
         for (ShardId shard : List.copyOf(resting)) {
             DiskId disk = Objects.requireNonNull(open.get(shard)).disk();
-            if (isOnFailedDisk(map, shard)) {
-                settle(shard);
-            } else if (woken.size() < MAX_WOKEN && (map.there(disk) || (hasLeft(map, shard, disk) && triedWithoutDisk.add(shard)))) {
+            if (woken.size() < MAX_WOKEN && (map.there(disk) || (hasLeft(map, shard, disk) && triedWithoutDisk.add(shard)))) {
                 resting.remove(shard);
                 woken.add(shard);
             }
@@ -115,10 +128,16 @@ final class OpenFindings {
 
     List<Finding> all() { return List.copyOf(open.values()); }
 
+    boolean has(ShardId shard) { return open.containsKey(shard); }
+
+    /** Another one after {@link #clear}. */
+    KeptFindings kept() { return kept; }
+
     int size() { return open.size(); }
 
     void clear() {
         open.clear();
+        kept = new KeptFindings(open);
         resting.clear();
         triedWithoutDisk.clear();
         awake.clear();

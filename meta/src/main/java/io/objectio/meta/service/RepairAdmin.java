@@ -60,7 +60,7 @@ final class RepairAdmin {
             case AdminRequest.GetRepairStatus _ -> reads.view(this::status).join();
             case AdminRequest.ListRepairs(var state, var after, var limit) -> list.page(state, after, limit);
             case AdminRequest.ListLostObjects(var after) ->
-                reads.view(reader -> LostObjects.page(reader, cache.map(reader), desk.openFindings(), after)).join();
+                reads.view(reader -> LostObjects.page(reader, cache.map(reader), desk.openFindings(reader), after)).join();
             case AdminRequest.RepairControl(var action, var bytesPerSecond) -> control(action, bytesPerSecond);
             case AdminRequest.StartRepair(var scope) -> start(scope);
             case AdminRequest.RepairObject(var bucket, var key, var from) -> object(bucket, key, from);
@@ -71,7 +71,7 @@ final class RepairAdmin {
 
     AdminResponse.RepairStatus status(MetaReader reader) {
         ClusterMap map = cache.map(reader);
-        List<DamagedBlob> damaged = reader.damagedBlobs(map, desk.openFindings());
+        List<DamagedBlob> damaged = reader.damagedBlobs(map, desk.openFindings(reader));
         Counts counts = reader.countsBy(map).with(damaged);
         RepairSettings settings = reader.repairSettings();
         RepairDesk.View view = desk.view(reader);

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -37,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands repair work out. What there is to do is read from the state each time; who does it, what failed a moment ago and what readers have
- * complained of is in this leader's memory, and nothing is lost with it but time.
+ * Hands repair work out. What there is to do is read from the state each time, and what readers have complained of once in a term. Who does it and what failed
+ * a moment ago is in this leader's memory, and nothing is lost with it but time.
  *
  * <p>Order: what an operator waits for, then the candidates of {@link RepairOrder} with findings between them by their spares, then passes.
  * Threads: any, under its lock; nothing waits in it.
@@ -50,6 +51,7 @@ final class RepairDesk {
     private static final int MAX_TASKS = 64;
 
     private final LongSupplier currentTerm;
+    private final BooleanSupplier leads;
     private final StateCache cache;
     private final Ticker ticker;
     private final RepairLeases leases = new RepairLeases();
@@ -65,9 +67,11 @@ final class RepairDesk {
     private int lastShape;
 
     /** submit: to the log; afterAnswer: may wait for the lock. */
-    RepairDesk(LongSupplier currentTerm, Function<Command, CompletableFuture<MutationAnswer>> submit, Executor afterAnswer,
+    RepairDesk(LongSupplier currentTerm, BooleanSupplier leads, Function<Command, CompletableFuture<MutationAnswer>> submit,
+            Executor afterAnswer,
             StateCache cache, Ticker ticker) {
         this.currentTerm = currentTerm;
+        this.leads = leads;
         this.checks = new CheckDesk(leases, cache, submit, task -> afterAnswer.execute(() -> locked(task)));
         this.cache = cache;
         this.ticker = ticker;
@@ -87,6 +91,7 @@ final class RepairDesk {
         RepairSettings settings = reader.repairSettings();
         rates.limitIs(settings.bytesPerSecond());
         checks.keepPasses(settings, now);
+        keepFindings(reader);
         ClusterMap map = look(reader, now);
         checks.wake(reader, map, now);
         List<RepairTask> tasks = settings.paused()
@@ -102,6 +107,13 @@ final class RepairDesk {
             log.warn("repair lease ran out, its worker is silent worker={} subject={}", lease.worker(), lease.subject());
             takeBack(reader, lease);
         });
+    }
+
+    /** Also where no worker asks for work. reader: opened while this node led. */
+    synchronized void keepFindings(MetaReader reader) {
+        if (leads.getAsBoolean()) {
+            checks.keepFindings(reader, cache.map(reader));
+        }
     }
 
     /** An operator's limit is for all workers together: each that has work gets the same part of it. */
@@ -134,16 +146,14 @@ final class RepairDesk {
     /** Repair managers that were heard of lately. */
     synchronized int workers() { return rates.workers(ticker.nanos()); }
 
-    synchronized List<Finding> openFindings() {
-        if (checks.open().size() > 0) {
-            reign();
-        }
-        return checks.open().all();
+    synchronized List<Finding> openFindings(MetaReader reader) {
+        reign();
+        return checks.openFindings(reader);
     }
 
     /** What people are told is missing, judged by that map. Reads the rows of each open finding, outside the lock. */
     Counts health(MetaReader reader, ClusterMap map) {
-        return reader.health(map, openFindings());
+        return reader.health(map, openFindings(reader));
     }
 
     /** What the queue looks like to people, at one moment. checked: groups of which findings are being looked at. */
@@ -155,6 +165,7 @@ final class RepairDesk {
     synchronized View view(MetaReader reader) {
         long now = ticker.nanos();
         reign();
+        keepFindings(reader);
         lookedAt = Long.MIN_VALUE;
         look(reader, now);
         Map<RepairOrder.Work, NodeId> active = new HashMap<>();
@@ -239,7 +250,7 @@ final class RepairDesk {
         if (shape != lastShape) {
             lastShape = shape;
             leases.tryAll();
-            checks.hurry(map);
+            checks.mapChanged(map);
         }
     }
 

@@ -110,7 +110,7 @@ final class RepairList {
     private List<Repair> checks(MetaReader reader, ClusterMap map, RepairDesk.View view) {
         Optional<String> rest = view.findingsRest();
         RepairState untouched = rest.isPresent() ? RepairState.WAITING : RepairState.QUEUED;
-        List<Finding> findings = desk.openFindings().stream().filter(finding -> !reader.isDamaged(finding.shard())).toList();
+        List<Finding> findings = desk.openFindings(reader).stream().filter(finding -> !reader.isDamaged(finding.shard())).toList();
         Set<BlobId> found = findings.stream().map(finding -> finding.shard().blob()).collect(Collectors.toSet());
         return reader.damagedBlobs(map, findings).stream().filter(blob -> found.contains(blob.blob()) && blob.bad() > blob.gone())
                 .collect(Collectors.groupingBy(DamagedBlob::pg, TreeMap::new, Collectors.toList())).values().stream()

@@ -36,7 +36,7 @@ final class TopologyAdmin {
         ClusterMap map = cache.map(reader);
         return new AdminResponse.TopologyIs(map.osds(),
                 map.disks().stream().filter(disk -> Superseded.by(map, disk).isEmpty()).toList(),
-                survival(new LayoutCheck(map, SCHEME, reader.spread(map).holdings(reader.damagedBlobs(map, desk.openFindings())))));
+                survival(new LayoutCheck(map, SCHEME, reader.spread(map).holdings(reader.damagedBlobs(map, desk.openFindings(reader))))));
     }
 
     static AdminResponse.Survival survival(LayoutCheck check) {
@@ -53,7 +53,7 @@ final class TopologyAdmin {
         ClusterMap map = cache.map(reader).withDisks(roll::judged);
         Set<String> gateways = gateways(reader);
         var members = metaLog.member().status().members();
-        var findings = desk.openFindings();
+        var findings = desk.openFindings(reader);
         var sizes = new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), reader.slotBytes(map));
         return new StopAdvisor(map, members, gateways, judged -> reader.health(judged, findings), sizes, memberSilentMillis).check(target)
                 .<Message>map(check -> withSilent(check, roll))

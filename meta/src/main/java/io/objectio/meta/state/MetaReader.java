@@ -118,6 +118,9 @@ public final class MetaReader implements AutoCloseable {
     /** Is the shard one of them? */
     public boolean isDamaged(ShardId shard) { return DamagedCatalog.has(view, shard); }
 
+    /** As the leader has last put them into the log. */
+    public List<Finding> openFindings() { return FindingCatalog.all(view); }
+
     /** These blobs as they are now, without those that are condemned or gone. */
     public List<MetaResponse.BlobRow> current(List<MetaResponse.BlobRow> blobs) {
         ObjectReader reader = new ObjectReader(view);

@@ -194,6 +194,7 @@ public final class MetaState {
             case Command.ContinueTask task -> TaskCatalog.goOn(step, task);
             case Command.SetRepair set -> RepairCatalog.set(step, set);
             case Command.KeepDamaged keep -> DamagedCatalog.keep(step, keep);
+            case Command.KeepFindings keep -> FindingCatalog.keep(step, keep);
             case Command.BeginMove begin -> SlotMoves.begin(step, begin);
             case Command.RetargetMove retarget -> SlotMoves.retarget(step, retarget);
             case Command.EndMove end -> SlotMoves.end(step, end);

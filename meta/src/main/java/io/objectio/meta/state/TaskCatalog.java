@@ -64,6 +64,8 @@ final class TaskCatalog {
     static final int SPARSE_INDEX = 0x86;
     /** Damaged shards that nobody can make again: {@link DamagedCatalog}. */
     static final int DAMAGED_INDEX = 0x87;
+    /** Damage that was reported and waits for repair: {@link FindingCatalog}. */
+    static final int FINDING_INDEX = 0x88;
 
     private TaskCatalog() {}
 

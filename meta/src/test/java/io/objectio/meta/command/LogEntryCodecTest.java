@@ -22,6 +22,7 @@ import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.common.placement.SlotMove;
 import io.objectio.protocol.meta.Condition;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.ObjectHead;
 import io.objectio.protocol.meta.WrittenBody;
@@ -54,6 +55,9 @@ class LogEntryCodecTest {
                     List.of(new Command.DamagedShard(new ShardId(PG, new BlobId(SessionId.of(1, 2), 9), 4), Optional.of(new DiskId(7, 1)),
                             "no")),
                     List.of(new ShardId(PG, new BlobId(SessionId.of(1, 2), 10), 5)))),
+            LogCommand.of(Instant.ofEpochMilli(9), new Command.KeepFindings(
+                    List.of(new Finding(new ShardId(PG, new BlobId(SessionId.of(1, 2), 9), 4), new DiskId(7, 1), Finding.Kind.MISSING)),
+                    List.of(new ShardId(PG, new BlobId(SessionId.of(1, 2), 10), 5)))),
             LogCommand.of(Instant.ofEpochMilli(5), new Command.CondemnBlobs(Duration.ofHours(1), List.of(new Command.GarbageBlob(
                     new PgId(0, 1, 7), new BlobId(SessionId.of(1, 2), 9), Instant.ofEpochMilli(0x77))))),
             LogCommand.of(Instant.ofEpochMilli(6), new Command.ExpireUploads(Duration.ofDays(7), List.of(new Command.DoneUpload(
@@ -74,7 +78,7 @@ class LogEntryCodecTest {
         String move = "0000000100000004" + "03" + "00000000000000010000000000000002" + "00000000000000030000000000000004"
                 + "0001000000000006";
         String none = "0000000000000000" + "0000000000000000" + "0000000000000000";
-        assertThat(HexFormat.of().formatHex(LogEntryCodec.encode(ENTRY))).isEqualTo("0002" + "0014"
+        assertThat(HexFormat.of().formatHex(LogEntryCodec.encode(ENTRY))).isEqualTo("0002" + "0015"
                 + "000c" + "00000008" + "0001000000000002" + "0000000000000007" + "0000000000000005" + "0000001122334455"
                 + "0001000000000009"
                 + "1000" + "00000012" + none + "0000000000000001" + "00000000000000aa00000000000000bb" + "0003"
@@ -88,6 +92,9 @@ class LogEntryCodecTest {
                 + "1016" + "00000051" + none + "0000000000000009" + "00000001" + "0000000100000004" + "00010000000000020000000000000009"
                 + "04"
                 + "01" + "00000000000000070000000000000001" + "000000026e6f" + "00000001" + "0000000100000004"
+                + "0001000000000002000000000000000a" + "05"
+                + "1017" + "0000004b" + none + "0000000000000009" + "00000001" + "0000000100000004" + "00010000000000020000000000000009"
+                + "04" + "00000000000000070000000000000001" + "01" + "00000001" + "0000000100000004"
                 + "0001000000000002000000000000000a" + "05"
                 + "1020" + "0000002c" + none + "0000000000000005" + "000000000036ee80" + "00000001"
                 + "0000000100000007" + "0001000000000002" + "0000000000000009" + "0000000000000077"

@@ -29,7 +29,8 @@ public final class LeaderPlans {
 
     /** log: applies a command at once. */
     public LeaderPlans(Function<Command, MutationAnswer> log, Ticker ticker) {
-        this.desk = new RepairDesk(() -> term, log.andThen(CompletableFuture::completedFuture), Runnable::run, new StateCache(), ticker);
+        this.desk = new RepairDesk(() -> term, () -> true, log.andThen(CompletableFuture::completedFuture), Runnable::run, new StateCache(),
+                ticker);
         this.ticker = ticker;
     }
 

@@ -31,10 +31,10 @@ class OpenFindingsTest {
 
     private final OpenFindings open = new OpenFindings();
 
-    private static ClusterMap map(DiskState state) {
+    private static ClusterMap map(DiskState state, PgRow... groups) {
         OsdId osd = new OsdId("osd1");
         return new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 1), List.of(new OsdRow(osd, "h:9200", OsdState.UP)),
-                List.of(new DiskRow(DISK, osd, "/d", Incarnation.of(1, 1), state, 1L << 40, FailureDomain.ofHost("h"))), List.of());
+                List.of(new DiskRow(DISK, osd, "/d", Incarnation.of(1, 1), state, 1L << 40, FailureDomain.ofHost("h"))), List.of(groups));
     }
 
     private ShardId resting(int blob) {
@@ -80,10 +80,22 @@ class OpenFindingsTest {
     }
 
     @Test
-    void goesWithAFailedDisk() {
+    void goesWhenItsSlotHasLeftAFailedDisk() {
         resting(1);
-        assertThat(open.wake(map(DiskState.FAILED), REST)).isEmpty();
+        open.settleRebuilt(map(DiskState.FAILED, groupWith(Slot.of(new DiskId(2, 0)))));
         assertThat(open.all()).isEmpty();
+    }
+
+    @Test
+    void isTriedAgainWhenAFailedDiskComesBackBeforeThat() {
+        ShardId shard = resting(1);
+        assertThat(open.wake(map(DiskState.FAILED, groupWith(Slot.moving(DISK, new DiskId(2, 0)))), REST)).isEmpty();
+        assertThat(open.wake(map(DiskState.HEALTHY, groupWith(Slot.of(DISK))), 2 * REST)).containsExactly(shard);
+    }
+
+    private static PgRow groupWith(Slot first) {
+        return new PgRow(new PgId(0, 1, 1), CodingScheme.RS_4_2, Epoch.of(1, 1),
+                IntStream.range(0, 6).mapToObj(index -> index == 0 ? first : Slot.of(new DiskId(2, index))).toList());
     }
 
     @Test

@@ -23,7 +23,8 @@ class RepairDeskTest {
     private final StateDriver driver = new StateDriver();
     private long term = 1;
     private final AtomicLong nanos = new AtomicLong();
-    private final RepairDesk desk = new RepairDesk(() -> term, command -> CompletableFuture.completedFuture(driver.lead(command)),
+    private final RepairDesk desk = new RepairDesk(() -> term, () -> true,
+            command -> CompletableFuture.completedFuture(driver.lead(command)),
             Runnable::run, new StateCache(), nanos::get);
 
     @Test

@@ -11,6 +11,8 @@ import io.objectio.common.id.NodeId;
 import io.objectio.common.id.ObjectKey;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.SessionId;
+import io.objectio.common.id.ShardId;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.rpc.RpcPeer;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -128,5 +130,17 @@ public final class Fields {
         } catch (IllegalArgumentException | IllegalStateException | DateTimeException e) {
             throw new WireException(String.valueOf(e.getMessage()));
         }
+    }
+
+    public static void putFinding(FieldWriter out, Finding finding) {
+        out.shard(finding.shard());
+        putDisk(out, finding.disk());
+        putEnum(out, finding.kind());
+    }
+
+    public static Finding getFinding(FieldReader in) {
+        ShardId shard = in.shard();
+        DiskId disk = getDisk(in);
+        return new Finding(shard, disk, in.enumOf(Finding.Kind.values()));
     }
 }

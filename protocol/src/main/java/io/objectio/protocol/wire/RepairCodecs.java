@@ -6,8 +6,6 @@ import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.PgId;
-import io.objectio.common.id.ShardId;
-import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaRequest.GetRepairBlobs;
 import io.objectio.protocol.meta.MetaRequest.LeaseRepair;
@@ -60,7 +58,7 @@ final class RepairCodecs {
             case ListRepairBlobs(var pg, var after, var gone, var limit) -> out.pg(pg).optional(after, FieldWriter::blob).i32(gone)
                     .i32(limit);
             case GetRepairBlobs(var pg, var blobs) -> out.pg(pg).list(blobs, FieldWriter::blob);
-            case ReportFindings(var findings) -> out.list(findings, RepairCodecs::putFinding);
+            case ReportFindings(var findings) -> out.list(findings, Fields::putFinding);
         }
     }
 
@@ -97,7 +95,7 @@ final class RepairCodecs {
                 PgId pg = in.pg();
                 yield Optional.of(new GetRepairBlobs(pg, in.list(FieldReader::blob)));
             }
-            case MessageTypes.REPORT_FINDINGS -> Optional.of(new ReportFindings(in.list(RepairCodecs::getFinding)));
+            case MessageTypes.REPORT_FINDINGS -> Optional.of(new ReportFindings(in.list(Fields::getFinding)));
             default -> Optional.empty();
         };
     }
@@ -171,18 +169,6 @@ final class RepairCodecs {
             boolean lasting = field.bool();
             return Fields.checked(() -> new RepairReport.Shard(pg, blob, index, sources, disk, problem, lasting));
         }));
-    }
-
-    private static void putFinding(FieldWriter out, Finding finding) {
-        out.shard(finding.shard());
-        Fields.putDisk(out, finding.disk());
-        Fields.putEnum(out, finding.kind());
-    }
-
-    private static Finding getFinding(FieldReader in) {
-        ShardId shard = in.shard();
-        DiskId disk = Fields.getDisk(in);
-        return new Finding(shard, disk, in.enumOf(Finding.Kind.values()));
     }
 
     private static void putTask(FieldWriter out, RepairTask task) {
