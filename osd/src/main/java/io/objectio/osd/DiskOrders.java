@@ -153,6 +153,7 @@ final class DiskOrders implements DiskControl, AutoCloseable {
             return;
         }
         fault.end().cancel();
+        fault.slot().drillEnded();
         log.info("fault switch is over osd={} disk={} fault={}", osd, disk, fault.kind());
         if (fault.kind().closes()) {
             open.accept(fault.slot());

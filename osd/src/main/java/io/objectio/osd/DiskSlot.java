@@ -19,11 +19,6 @@ final class DiskSlot {
     private static final int HOLD_TRIES = 50;
     private static final long HOLD_WAIT_MILLIS = 100;
 
-    private static final long FIRST_REVIVAL_NANOS = Duration.ofSeconds(5).toNanos();
-    private static final long FLAP_MEMORY_NANOS = Duration.ofHours(1).toNanos();
-    /** 5 s, doubled nine times, is 43 minutes. */
-    private static final int MAX_DOUBLINGS = 9;
-
     private final Path path;
     private volatile Optional<DiskStore> store = Optional.empty();
     private volatile Optional<DiskIdentity> lastIdentity = Optional.empty();
@@ -34,8 +29,7 @@ final class DiskSlot {
     private long nextTryNanos = Long.MIN_VALUE;
     private int ticksAway;
     private Optional<Long> reviveAtNanos = Optional.empty();
-    private long revivedAtNanos = Long.MIN_VALUE / 2;
-    private int revivals;
+    private Returns returns = new Returns();
     /** FAILED only until its inventory was compared. */
     private boolean held;
     /** The superblock file of the store that is open. */
@@ -94,10 +88,7 @@ final class DiskSlot {
         return store;
     }
 
-    /**
-     * The store of a disk that failed by its I/O, when it is time to ask it again; the caller does, and replaces it. Each return within an hour of
-     * the last doubles the wait, so that a disk that comes and goes does not make the cluster come and go with it.
-     */
+    /** The store of a disk that failed by its I/O, when it is time to ask it again ({@link Returns}); the caller does, and replaces it. */
     synchronized Optional<DiskStore> beginReviving(long now) {
         boolean failed = store.isPresent() && store.get().stats().state() == DiskState.FAILED
                 && !store.get().stats().stateCause().startsWith(DiskReports.BY_ORDER);
@@ -107,8 +98,8 @@ final class DiskSlot {
             return Optional.empty();
         }
         if (reviveAtNanos.isEmpty()) {
-            revivals = now - revivedAtNanos > FLAP_MEMORY_NANOS ? 0 : revivals;
-            reviveAtNanos = Optional.of(now + (FIRST_REVIVAL_NANOS << Math.min(revivals, MAX_DOUBLINGS)));
+            returns.failed(now);
+            reviveAtNanos = Optional.of(now + returns.waitNanos());
         }
         if (now - reviveAtNanos.get() < 0) {
             return Optional.empty();
@@ -119,14 +110,17 @@ final class DiskSlot {
 
     /** Ends a reviving that found the disk as broken as before. */
     synchronized void stillFailed(long now) {
-        reviveAtNanos = Optional.of(now + (FIRST_REVIVAL_NANOS << Math.min(revivals, MAX_DOUBLINGS)));
+        reviveAtNanos = Optional.of(now + returns.waitNanos());
         free();
     }
 
+    synchronized boolean keepsFailing() { return returns.tooMany(); }
+
+    synchronized void drillEnded() { returns.excuse(); }
+
     /** It works again, and its inventory is being compared. */
-    synchronized void revived(long now) {
-        revivals++;
-        revivedAtNanos = now;
+    synchronized void revived() {
+        returns.cameBack();
         reviveAtNanos = Optional.empty();
         held = true;
     }
@@ -137,11 +131,17 @@ final class DiskSlot {
     synchronized boolean isHeld() { return held; }
 
     /** The comparison is done. */
-    synchronized void compared() { held = false; }
+    synchronized void compared(long now) {
+        held = false;
+        returns.compared(now);
+    }
 
     /** Ends an opening or replacing. */
     synchronized void opened(DiskStore now) {
         free();
+        if (lastIdentity.filter(last -> last.disk().equals(now.identity().disk())).isEmpty() || now.identity().mount().isFirst()) {
+            returns = new Returns();
+        }
         store = Optional.of(now);
         lastIdentity = Optional.of(now.identity());
         ticksAway = 0;

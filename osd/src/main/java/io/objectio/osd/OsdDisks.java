@@ -11,6 +11,7 @@ import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.disk.SuperblockStore;
+import io.objectio.osd.report.DiskReports;
 import io.objectio.osd.service.Disks;
 import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStore;
@@ -158,6 +159,10 @@ final class OsdDisks implements Disks, AutoCloseable {
                 letGo(slot, old);
                 return;
             }
+            if (slot.keepsFailing() && stillThere(slot) && isDoneWithout(old)) {
+                slot.stillFailed(ticker.nanos());
+                return;
+            }
             try {
                 prober.probe(slot.path());
             } catch (DiskIoException e) {
@@ -167,14 +172,30 @@ final class OsdDisks implements Disks, AutoCloseable {
             }
             log.info("disk works again, opening it for comparison path={} disk={}", slot.path(), old.identity().disk());
             old.close();
-            slot.revived(ticker.nanos());
+            slot.revived();
             open(slot);
         });
     }
 
+    /** Says so, the first time. */
+    private boolean isDoneWithout(DiskStore store) {
+        DiskIdentity disk = store.identity();
+        if (map.get().filter(known -> !Returns.isNeeded(known, disk.disk())).isEmpty()) {
+            return false;
+        }
+        String cause = store.stats().stateCause();
+        if (!cause.startsWith(DiskReports.KEEPS_FAILING)) {
+            log.error(
+                    "disk has come back {} times and failed again, it stays out unless it is needed: replace it path={} disk={} cause=\"{}\"",
+                    Returns.TOO_MANY, disk.path(), disk.disk(), cause);
+            store.fail(DiskReports.KEEPS_FAILING + ": " + cause);
+        }
+        return true;
+    }
+
     /** The inventory of the store was compared. */
     void compared(DiskStore store) {
-        slots.stream().filter(slot -> slot.store().filter(store::equals).isPresent()).forEach(DiskSlot::compared);
+        slots.stream().filter(slot -> slot.store().filter(store::equals).isPresent()).forEach(slot -> slot.compared(ticker.nanos()));
         store.compared();
     }
 
@@ -197,7 +218,7 @@ final class OsdDisks implements Disks, AutoCloseable {
                 slot.toCompare();
             } else if (store.identity().mount().isFirst()) {
                 // What was due at this path was due for the disk before it.
-                slot.compared();
+                slot.compared(ticker.nanos());
             }
             Optional<String> wrong = takeIn(slot, store, opened, superblock);
             if (wrong.isPresent()) {

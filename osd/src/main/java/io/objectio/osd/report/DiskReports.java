@@ -22,6 +22,9 @@ public final class DiskReports {
     /** What the cause of a disk begins with that is slow against its peers. */
     static final String SLOW = "slow: ";
 
+    /** What the cause of a disk begins with that is not taken back, and its word in the tables. */
+    public static final String KEEPS_FAILING = "keeps failing";
+
     private DiskReports() {}
 
     /** All open disks, and those that the map gives this OSD and that are not open. */
@@ -70,6 +73,9 @@ public final class DiskReports {
     }
 
     private static String illness(String cause) {
+        if (cause.startsWith(KEEPS_FAILING)) {
+            return KEEPS_FAILING;
+        }
         return cause.startsWith(SLOW) ? "slow" : cause.startsWith(DiskCondition.HANGS) ? "I/O timeout" : "I/O error";
     }
 

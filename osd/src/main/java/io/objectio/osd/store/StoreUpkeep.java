@@ -76,6 +76,9 @@ final class StoreUpkeep {
             return;
         }
         String why = DiskCondition.HANGS + " for more than " + config.failures().ioDeadline().toSeconds() + " s";
+        if (!parts.health().condition().failed()) {
+            parts.errors().count(why);
+        }
         parts.health().report(DiskEvent.HUNG, why);
         parts.log().giveUp(why);
         parts.reads().giveUp(why);

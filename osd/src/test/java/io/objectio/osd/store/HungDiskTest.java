@@ -47,6 +47,7 @@ class HungDiskTest extends FaultyStoreFixture {
             assertThat(get(put(store, i))).isInstanceOf(WriteResult.Unavailable.class);
             store.tick();
         }
+        assertThat(store.stats().errorCount()).as("for whoever sees it HEALTHY again").isEqualTo(1);
         assertThat(threadsOfTheDisk()).as("threads given up are not replaced").isBetween(2L, MOST_THREADS);
         assertThat(verify(store, 1)).as("what can be read is still a source").isInstanceOf(ShardVerification.Intact.class);
         disk.resume();
