@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * at rest on A         FAILED or DRAINING                                        BeginMove, at once
  * at rest on A         AWAY, or its OSD DOWN, for the wait below                 BeginMove
  * A to B               one of the two is there, and not compared yet             nothing: the other may have the only copy of a shard
- * A to B, all settled  B is there                                                EndMove
+ * A to B, all settled  B is there, and not misplaced while A is well again       EndMove
  * A to B               A is HEALTHY or FULL again, and as good a place as B      CancelMove
  * A to B               B FAILED, or away for the wait                            RetargetMove
  * A to B               B DRAINING or FULL, A is there                            RetargetMove; else the rest goes to stand-ins, as only B has what is settled
@@ -202,11 +202,13 @@ final class MovePlanning {
                         || (!removes && mayHaveTheOnlyCopies(map, before, slot.current()))) {
                     continue;
                 }
-                if (map.there(slot.current()) && complete.test(group, index)) {
+                boolean mayGoBack = isWell(map, before) && !wanted.contains(new SlotMove(group.id(), index, before, slot.current()))
+                        && !new SpreadBounds(map).misplaced(group, index, before);
+                if (map.there(slot.current()) && !(mayGoBack && new SpreadBounds(map).misplaced(group, index, slot.current()))
+                        && complete.test(group, index)) {
                     return Optional.of(new Command.EndMove(group.id(), index, slot.current(), before, group.epoch()));
                 }
-                if (isWell(map, before) && !wanted.contains(new SlotMove(group.id(), index, before, slot.current()))
-                        && !new SpreadBounds(map).misplaced(group, index, before)) {
+                if (mayGoBack) {
                     return Optional.of(new Command.CancelMove(group.id(), index, slot.current(), before, group.epoch()));
                 }
             }

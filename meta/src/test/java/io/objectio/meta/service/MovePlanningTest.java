@@ -197,6 +197,16 @@ class MovePlanningTest {
     }
 
     @Test
+    @DisplayName("S4: a disk that is back keeps its shards, however far their copies in a crowded rack have got")
+    void doneMoveIsGivenUpForABetterPlace() {
+        racks = List.of("a", "a", "b", "b", "c", "c", "a", "a");
+        slots.set(2, Slot.moving(disk(3), disk(7)));
+        complete = true;
+
+        assertThat(plan(0)).containsExactly(new Command.CancelMove(PG, 2, disk(7), disk(3), EPOCH));
+    }
+
+    @Test
     void moveUnderWayIsLeftAlone() {
         states.put(3, DiskState.FAILED);
         slots.set(2, Slot.moving(disk(3), disk(7)));
