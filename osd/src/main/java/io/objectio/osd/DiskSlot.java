@@ -60,6 +60,8 @@ final class DiskSlot {
         return new Disks.Closed(state(), slow ? DiskReport.OPENING : cause());
     }
 
+    boolean hadAnother(DiskId disk) { return lastIdentity.filter(last -> !last.disk().equals(disk)).isPresent(); }
+
     /** Whether this process saw it away. */
     synchronized boolean wasAway() {
         return state() == DiskState.AWAY && !cause().equals(NOT_TRIED);

@@ -216,7 +216,7 @@ final class OsdDisks implements Disks, AutoCloseable {
             DiskStore store = opener.open(slot.path(), opened);
             if (isOtherCopy(store.identity())) {
                 slot.toCompare();
-            } else if (store.identity().mount().isFirst()) {
+            } else if (store.identity().mount().isFirst() || slot.hadAnother(store.identity().disk())) {
                 // What was due at this path was due for the disk before it.
                 slot.compared(ticker.nanos());
             }
@@ -267,8 +267,9 @@ final class OsdDisks implements Disks, AutoCloseable {
     private Optional<String> takeIn(DiskSlot slot, DiskStore store, OpenedDisk opened, Optional<Object> superblock) {
         DiskState before = slot.state();
         boolean isNew = store.identity().mount().isFirst();
-        boolean back = slot.wasAway() && !isNew;
-        if (before == DiskState.FAILED && !isNew) {
+        boolean another = slot.hadAnother(store.identity().disk());
+        boolean back = (slot.wasAway() || another) && !isNew;
+        if (before == DiskState.FAILED && !isNew && !another) {
             slot.toCompare();
         }
         Optional<String> doubt = back ? Optional.of("it is back") : store.replayStatus().doubt();

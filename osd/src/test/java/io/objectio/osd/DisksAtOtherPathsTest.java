@@ -191,6 +191,24 @@ class DisksAtOtherPathsTest extends OsdNodeFixture {
         }
     }
 
+    @Test
+    @DisplayName("D9: a good disk that comes to the path of a failed one is not taken for failed")
+    void aPathHandsNoFailureOn() throws Exception {
+        try (OsdNode node = start(disk("a"), disk("b"))) {
+            files.switchOn(disk("a"), DiskFault.EIO);
+            passUntil(() -> state(node, 0) == DiskState.FAILED);
+            meta.compares = false;
+            Files.move(disk("a"), disk("broken"));
+            Files.move(disk("b"), disk("a"));
+            files.switchOff(disk("a"));
+
+            passUntil(() -> node.disks().getFirst().identity().filter(identity -> identity.disk().equals(second)).isPresent());
+            assertThat(state(node, 0)).isEqualTo(DiskState.SUSPECT);
+            meta.compares = true;
+            passUntil(() -> isServedAt(node, 0, second));
+        }
+    }
+
     private static boolean isServedAt(OsdNode node, int place, DiskId disk) {
         OsdNode.DiskView view = node.disks().get(place);
         return view.state() == DiskState.HEALTHY && view.identity().filter(identity -> identity.disk().equals(disk)).isPresent();
