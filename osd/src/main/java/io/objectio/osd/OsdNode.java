@@ -18,6 +18,7 @@ import io.objectio.osd.rebuild.WholeBlobs;
 import io.objectio.osd.report.DiskReports;
 import io.objectio.osd.report.MetaReporter;
 import io.objectio.osd.report.SlowLimits;
+import io.objectio.osd.scrub.Findings;
 import io.objectio.osd.scrub.ScrubSettings;
 import io.objectio.osd.scrub.Scrubs;
 import io.objectio.osd.service.OsdHandler;
@@ -25,7 +26,9 @@ import io.objectio.osd.service.WriteFence;
 import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.DiskStoreOpener;
+import io.objectio.protocol.meta.MetaRequest.CompareInventory;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.meta.MetaResponse.InventoryCompared;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcHandler;
@@ -129,7 +132,7 @@ public final class OsdNode implements AutoCloseable {
         OsdDisks.Opener stores = (path, listener) -> opener.open(path, settings.cluster(), settings.store(), listener);
         this.disks = new OsdDisks(settings.osd(), settings.disks(), stores, opener::probe, new ToMeta(), fence::map, ticker);
         this.orders = new DiskOrders(settings.osd(), settings.cluster(), disks, opener.admission(), orderLimits, silence, scheduler);
-        this.scrubs = new Scrubs(disks, healing.scrub(), this::lost,
+        this.scrubs = new Scrubs(disks, healing.scrub(), new OfScrubs(),
                 new WholeBlobs(this::rows, fence::map, healing.codecs(), healing.memory(), rpc, scheduler), healing.metrics(),
                 healing.clock(), ticker, scheduler);
         this.served = new OsdHandler(disks, fence,
@@ -146,7 +149,15 @@ public final class OsdNode implements AutoCloseable {
 
     private CompletableFuture<MetaResponse.RepairBlobs> rows(PgId pg, BlobId blob) { return reporter.rows(pg, blob); }
 
-    private CompletableFuture<Void> lost(DiskStore store, List<ShardId> shards) { return reporter.shardsLost(store.identity(), shards); }
+    private final class OfScrubs implements Findings {
+        @Override
+        public CompletableFuture<InventoryCompared> compare(CompareInventory page) { return reporter.compare(page); }
+
+        @Override
+        public CompletableFuture<Void> damaged(DiskStore store, List<ShardId> shards) {
+            return reporter.shardsLost(store.identity(), shards);
+        }
+    }
 
     /** Tells meta what becomes of the disks; the reporter is there before the first disk is opened. */
     private final class ToMeta implements OsdDisks.Watcher {

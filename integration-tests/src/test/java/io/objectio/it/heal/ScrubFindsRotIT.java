@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.files.Trees;
+import io.objectio.common.id.ClusterId;
 import io.objectio.it.cluster.Clients;
 import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.OperatorCli;
@@ -64,6 +65,31 @@ class ScrubFindsRotIT {
                 assertReads(client, "small" + i, 60_000);
             }
             assertReads(client, "large", 6_000_000);
+        }
+    }
+
+    @Test
+    @DisplayName("R10: a shard of which its disk knows nothing any more is missed by the scrub, and made anew")
+    void findsWhatIsNotThere() throws Exception {
+        Path data = folder.resolve("data");
+        ClusterId cluster;
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
+            cluster = ClusterId.parse(store.credential("cluster_id"));
+            client.createBucket(request -> request.bucket(BUCKET));
+            put(client, "large", 6_000_000);
+            await().atMost(PATIENCE).until(() -> isWhole(store, "large"));
+            assertThat(store.stop()).isZero();
+        }
+        try (OfflineDisk disk = new OfflineDisk(data.resolve(data.relativize(largeFile(data)).getName(0)), cluster)) {
+            disk.store().delete(disk.shards()).join();
+        }
+        try (StandaloneProcess store = StandaloneProcess.start(data)) {
+            assertThat(OperatorCli.run(store, "object", "verify", BUCKET + "/large").out()).contains("5 healthy shards");
+
+            scrub(store, "start");
+            awaitEnd(store);
+            assertThat(scrub(store, "status")).contains("Damaged:    1 shard");
+            await().atMost(PATIENCE).until(() -> isWhole(store, "large"));
         }
     }
 

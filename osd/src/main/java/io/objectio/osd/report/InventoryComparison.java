@@ -88,6 +88,10 @@ final class InventoryComparison {
 
     boolean runs(DiskId disk) { return running.containsKey(disk); }
 
+    CompletableFuture<MetaResponse.InventoryCompared> ask(MetaRequest.CompareInventory page) {
+        return turns.inTurn(() -> meta.ask(page, MetaResponse.InventoryCompared.class, timings.callDeadline()));
+    }
+
     void close() { closed = true; }
 
     /** On from what was found. */
@@ -133,8 +137,7 @@ final class InventoryComparison {
             Set<ShardId> damaged = store.replayStatus().damage().stream().flatMap(one -> one.shard().stream()).collect(Collectors.toSet());
             List<ShardId> present = entries.stream().filter(entry -> !entry.lost()).map(ShardEntry::shard)
                     .filter(shard -> !damaged.contains(shard)).toList();
-            MetaRequest question = new MetaRequest.CompareInventory(store.identity().disk(), before.upTo(), upTo, present);
-            return turns.inTurn(() -> meta.ask(question, MetaResponse.InventoryCompared.class, timings.callDeadline()))
+            return ask(new MetaRequest.CompareInventory(store.identity().disk(), before.upTo(), upTo, present))
                     .thenCompose(answer -> stillMissing(store, answer.missing(), List.of())
                             .thenCompose(missing -> report(store, missing).thenApply(_ -> {
                                 Optional<ShardId> next = answer.next().isPresent() ? answer.next() : upTo;

@@ -151,6 +151,11 @@ public final class MetaReporter implements AutoCloseable {
         closedDiskChanged.set(true);
     }
 
+    /** One page, which changes nothing; it takes turns with those of disks that are compared. Fails if meta does not answer in time. */
+    public CompletableFuture<MetaResponse.InventoryCompared> compare(MetaRequest.CompareInventory page) {
+        return comparison.ask(page);
+    }
+
     /**
      * The disk is to be compared with what meta has before it is HEALTHY; tried until it is done. Begins when meta knows how the disk was opened:
      * until then a commit may name what another copy of the disk had.

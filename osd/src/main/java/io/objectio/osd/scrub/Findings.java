@@ -2,12 +2,16 @@ package io.objectio.osd.scrub;
 
 import io.objectio.common.id.ShardId;
 import io.objectio.osd.store.DiskStore;
+import io.objectio.protocol.meta.MetaRequest.CompareInventory;
+import io.objectio.protocol.meta.MetaResponse.InventoryCompared;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Is told of shards that cannot be read any more, of some of them more than once. Threads: any; must not wait. */
-@FunctionalInterface
+/** The metadata service as a scrub needs it. Threads: any; must not wait. */
 public interface Findings {
-    /** Ends when the metadata service has answered, however long that takes. */
+    /** Fails if it does not answer in time. */
+    CompletableFuture<InventoryCompared> compare(CompareInventory page);
+
+    /** Shards that cannot be read any more, some of them more than once. Ends when the metadata service has answered, however long that takes. */
     CompletableFuture<Void> damaged(DiskStore store, List<ShardId> shards);
 }

@@ -112,10 +112,10 @@ final class ScrubPass {
             around.scheduler().pause(DiskScrub.AWAY_PAUSE);
             return true;
         }
-        scrub.standsStill("");
-        if (!scrub.usable()) {
+        if (!scrub.usable() || (place.phase() == Phase.REST && !compare(place, page))) {
             return true;
         }
+        scrub.standsStill("");
         for (ShardEntry entry : page) {
             pay(ROW_BYTES + (place.wants(entry) ? entry.length() : 0));
             if (place.wants(entry)) {
@@ -128,6 +128,31 @@ final class ScrubPass {
         return !page.isEmpty();
     }
 
+    /** False if it was stopped, or has to be done again. */
+    private boolean compare(ScrubPlace place, List<ShardEntry> page) throws InterruptedException, ExecutionException {
+        Optional<ShardId> after = place.shard();
+        do {
+            AbsentShards absent;
+            try {
+                absent = AbsentShards.among(store, around.findings(), after, page);
+            } catch (ExecutionException e) {
+                scrub.standsStill("the metadata service does not say what the disk should have: " + e.getCause());
+                around.scheduler().pause(META_PATIENCE);
+                return false;
+            }
+            if (!absent.shards().isEmpty()) {
+                log.warn("scrub misses shards disk={} count={} first={}", store.identity().disk(), absent.shards().size(),
+                        absent.shards().getFirst());
+                report(absent.shards());
+                for (ShardId _ : absent.shards()) {
+                    count(place, 0, 0, true);
+                }
+            }
+            after = absent.next();
+        } while (after.isPresent() && scrub.wanted());
+        return after.isEmpty();
+    }
+
     /** False if it cannot be judged now. */
     private boolean check(ScrubPlace place, ShardEntry entry) throws InterruptedException, ExecutionException {
         Verdict verdict = place.wants(entry) ? new ShardJudge(store).of(entry) : Verdict.GOOD;
@@ -136,7 +161,7 @@ final class ScrubPass {
             return false;
         }
         if (verdict == Verdict.DAMAGED) {
-            report(entry.shard());
+            report(List.of(entry.shard()));
         }
         if (verdict == Verdict.GOOD && place.phase() == Phase.REST && isSampled(entry.shard())) {
             checkWhole(entry);
@@ -147,8 +172,8 @@ final class ScrubPass {
     }
 
     /** Waits until meta has it: behind a cursor that is noted, it would be forgotten by a restart. */
-    private void report(ShardId shard) throws InterruptedException, ExecutionException {
-        CompletableFuture<Void> taken = around.findings().damaged(store, List.of(shard));
+    private void report(List<ShardId> shards) throws InterruptedException, ExecutionException {
+        CompletableFuture<Void> taken = around.findings().damaged(store, shards);
         try {
             taken.get(META_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {

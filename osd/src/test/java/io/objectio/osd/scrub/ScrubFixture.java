@@ -30,6 +30,8 @@ import io.objectio.osd.store.Shards;
 import io.objectio.osd.store.SpaceLedger;
 import io.objectio.osd.store.WriteOpening;
 import io.objectio.osd.store.WriteResult;
+import io.objectio.protocol.meta.MetaRequest.CompareInventory;
+import io.objectio.protocol.meta.MetaResponse.InventoryCompared;
 import io.objectio.protocol.osd.OsdRequest.ScrubOrder;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
 import java.nio.ByteBuffer;
@@ -63,6 +65,10 @@ abstract class ScrubFixture {
     final AtomicInteger failures = new AtomicInteger();
     final List<ShardId> found = new CopyOnWriteArrayList<>();
     volatile CompletableFuture<Void> taken = CompletableFuture.completedFuture(null);
+    /** What the metadata has on the disk, as far as a test cares. */
+    volatile List<ShardId> expected = List.of();
+    volatile boolean metaIsAway;
+    volatile Runnable beforeComparing = () -> {};
     final FaultyDisk disk = new FaultyDisk();
     final MemoryIndexes indexes = new MemoryIndexes();
     final ReadMemory memory = new ReadMemory(8L << 20);
@@ -84,12 +90,30 @@ abstract class ScrubFixture {
         public boolean isAway(DiskId disk) { return false; }
     }
 
+    /** Names two missing shards in an answer at most. */
+    private final class Meta implements Findings {
+        @Override
+        public CompletableFuture<InventoryCompared> compare(CompareInventory page) {
+            beforeComparing.run();
+            if (metaIsAway) {
+                return CompletableFuture.failedFuture(new IllegalStateException("no leader"));
+            }
+            List<ShardId> missing = expected.stream().sorted().filter(shard -> !page.present().contains(shard) && !found.contains(shard)
+                    && page.after().filter(after -> shard.compareTo(after) <= 0).isEmpty()
+                    && page.upTo().filter(upTo -> shard.compareTo(upTo) > 0).isEmpty()).limit(2).toList();
+            return CompletableFuture.completedFuture(new InventoryCompared(missing, missing.stream().skip(1).findFirst()));
+        }
+
+        @Override
+        public CompletableFuture<Void> damaged(DiskStore store, List<ShardId> shards) {
+            found.addAll(shards);
+            return taken;
+        }
+    }
+
     Scrubs scrubs(DiskStore store, long bytesPerSecond, Schedule... schedules) {
         return new Scrubs(new Only(store, served, reopened), new ScrubSettings(bytesPerSecond, wholeBlobs, List.of(schedules)),
-                (_, shards) -> {
-                    found.addAll(shards);
-                    return taken;
-                }, (_, blob) -> {
+                new Meta(), (_, blob) -> {
                     if (failures.getAndDecrement() > 0) {
                         throw new IllegalStateException("a fault of the program");
                     }
