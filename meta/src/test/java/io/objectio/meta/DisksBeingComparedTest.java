@@ -11,6 +11,7 @@ import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.service.MetaServiceConfig;
+import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.meta.DiskMount;
 import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.meta.MetaRequest;
@@ -53,6 +54,8 @@ class DisksBeingComparedTest {
         heartbeat(Set.of(SPARE));
         store.submit(new Mutation.DiskChanged(slot().current(), LIFE, DiskState.FAILED, "a test"));
         await().during(SOME_ROUNDS).until(() -> slot().moving());
+        assertThat(store.ask(new AdminRequest.RemoveDisks(OSD, slot().previous().map(DiskId::toString), true)).toString())
+                .contains("moves do not end before osd1 /disk6 is compared");
 
         heartbeat(Set.of());
         await().until(() -> !slot().moving());

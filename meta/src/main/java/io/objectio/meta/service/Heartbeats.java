@@ -16,6 +16,7 @@ import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -116,6 +117,13 @@ final class Heartbeats {
         return Stream.ofNullable(heard.get(row.osd())).flatMap(one -> one.disks().stream())
                 .filter(report -> report.disk().equals(row.id()) && !report.comparing()).map(DiskReport::state)
                 .anyMatch(state -> mayBeByOrder ? state.writable() || state == DiskState.FULL : state == row.state());
+    }
+
+    /** Disks that are there, and say that they do not know yet what they lack. */
+    List<DiskRow> comparing(ClusterMap map) {
+        return reports().values().stream().filter(report -> report.comparing() && map.there(report.disk()))
+                .flatMap(report -> map.disk(report.disk()).stream()).sorted(Comparator.comparing(DiskRow::osd).thenComparing(DiskRow::path))
+                .toList();
     }
 
     /** Those of OSDs that are not silent. */

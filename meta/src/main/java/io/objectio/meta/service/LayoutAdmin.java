@@ -5,6 +5,7 @@ import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
@@ -200,12 +201,22 @@ final class LayoutAdmin {
         }).toList(), pace);
     }
 
-    private static String pace(MetaReader reader, ClusterMap map, Set<DiskId> draining, AdminResponse.RepairStatus status) {
+    private String pace(MetaReader reader, ClusterMap map, Set<DiskId> draining, AdminResponse.RepairStatus status) {
         boolean named = map.pgs().stream().anyMatch(pg -> draining.stream().anyMatch(pg::names));
         if (named && status.movingSlots() == 0) {
             return "about to begin";
         }
-        return named && reader.removalStopped().isPresent() ? status.reason() + "; " + ENDS_WAIT : status.reason();
+        Optional<String> waits = named && reader.removalStopped().isPresent() ? Optional.of(ENDS_WAIT) : comparisonInTheWay(map, draining);
+        return status.reason() + waits.map(why -> "; " + why).orElse("");
+    }
+
+    /** Of moves that leave those disks. It may take hours. */
+    private Optional<String> comparisonInTheWay(ClusterMap map, Set<DiskId> left) {
+        List<Slot> moving = map.pgs().stream().flatMap(pg -> pg.slots().stream())
+                .filter(slot -> slot.previous().filter(left::contains).isPresent())
+                .toList();
+        return heartbeats.comparing(map).stream().filter(disk -> moving.stream().anyMatch(slot -> slot.names(disk.id()))).findFirst()
+                .map(disk -> "moves do not end before " + disk.osd() + " " + disk.path() + " is compared (osd disk-status)");
     }
 
     // ---- remove
@@ -254,7 +265,7 @@ final class LayoutAdmin {
                 map.osd(osd).filter(row -> row.state() == OsdState.UP), String.join("; ", obstacles), chosen.unknown());
     }
 
-    private static Optional<String> obstacle(MetaReader reader, ClusterMap map, DiskRow disk) {
+    private Optional<String> obstacle(MetaReader reader, ClusterMap map, DiskRow disk) {
         long shards = reader.shardsOn(map, disk.id());
         long groups = map.pgs().stream().filter(pg -> pg.names(disk.id())).count();
         if (shards > 0) {
@@ -270,7 +281,9 @@ final class LayoutAdmin {
         return groups == 0
                 ? UnnamedShards.mayBeOn(reader, map, disk)
                 : Optional.of(String.format(Locale.ROOT, "%,d placement groups are about to leave %s: %s", groups, disk.path(),
-                        reader.removalStopped().isPresent() && disk.state() != DiskState.FAILED ? ENDS_WAIT : "try again in a moment"));
+                        reader.removalStopped().isPresent() && disk.state() != DiskState.FAILED
+                                ? ENDS_WAIT
+                                : comparisonInTheWay(map, Set.of(disk.id())).orElse("try again in a moment")));
     }
 
     /** The disk is out whatever its OSD says. */

@@ -24,10 +24,11 @@ import java.util.stream.Collectors;
  * hosts apart. Pure.
  *
  * @param counts   what is missing, judged by a map
+ * @param comparing disks that may lack shards which count as there
  * @param silentMillis after which a member counts as down
  */
 record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String> gateways, Function<ClusterMap, Counts> counts,
-        MoveTargets.Sizes sizes, long silentMillis) {
+        List<DiskRow> comparing, MoveTargets.Sizes sizes, long silentMillis) {
     /** Empty if nothing is called so. */
     Optional<StopCheck> check(String target) {
         Set<OsdId> osds = map.disks().stream().filter(disk -> disk.osd().name().equals(target) || disk.domain().host().equals(target))
@@ -66,8 +67,18 @@ record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String>
                 ? disk.withState(DiskState.AWAY)
                 : disk));
         long lost = after.lost() - now.lost();
+        List<DiskRow> doubted = comparing.stream().filter(disk -> !osds.contains(disk.osd())).toList();
+        long atStake = doubted.isEmpty()
+                ? lost
+                : counts.apply(
+                        map.withDisks(disk -> osds.contains(disk.osd()) || doubted.contains(disk) ? disk.withState(DiskState.AWAY) : disk))
+                        .lost() - now.lost();
         if (lost > 0) {
             effects.add(String.format(Locale.ROOT, "Reads: %,d objects could not be read until it is back", lost));
+        } else if (atStake > 0) {
+            effects.add(
+                    String.format(Locale.ROOT, "Reads: %,d objects would need disks that are still being compared, as %s %s; wait for that",
+                            atStake, doubted.getFirst().osd(), doubted.getFirst().path()));
         } else {
             int worst = after.missing().size() - 1;
             while (worst > 0 && after.missing().get(worst) == 0) {
@@ -84,7 +95,7 @@ record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String>
                 (disks.writes() ? "Writes go on: " : "Writes stop until it is back: ") + disks.disksLeft() + " disks would take shards, "
                         + disks.disksNeeded() + " are needed");
         space(osds).ifPresent(effects::add);
-        return lost <= 0 && disks.writes();
+        return atStake <= 0 && disks.writes();
     }
 
     /** No reason to say no: a restart ends long before a disk is full. */

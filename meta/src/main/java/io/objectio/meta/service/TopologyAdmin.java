@@ -55,7 +55,8 @@ final class TopologyAdmin {
         var members = metaLog.member().status().members();
         var findings = desk.openFindings(reader);
         var sizes = new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), reader.slotBytes(map));
-        return new StopAdvisor(map, members, gateways, judged -> reader.health(judged, findings), sizes, memberSilentMillis).check(target)
+        return new StopAdvisor(map, members, gateways, judged -> reader.health(judged, findings), heartbeats.comparing(map), sizes,
+                memberSilentMillis).check(target)
                 .<Message>map(check -> withSilent(check, roll))
                 .orElseGet(() -> new MetaResponse.Failed(MetaError.NO_SUCH_OSD, "nothing here is called '" + target + "'. OSDs: "
                         + names(map.osds().stream().map(osd -> osd.id().name())) + "; hosts: "

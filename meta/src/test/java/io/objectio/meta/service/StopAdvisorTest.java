@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 class StopAdvisorTest {
     private final List<GroupStatus.Member> members = new ArrayList<>(List.of(member(1, 0), member(2, 100), member(3, 200)));
     private Set<String> gateways = Set.of("gateway1", "gateway2");
+    private List<DiskRow> comparing = List.of();
     private int hosts = 4;
     private long free = 1L << 39;
 
@@ -63,7 +64,8 @@ class StopAdvisorTest {
     }
 
     private StopAdvisor advisor() {
-        return new StopAdvisor(map(), members, gateways, StopAdvisorTest::counts, new MoveTargets.Sizes(_ -> free, _ -> 1L << 38), 3_000);
+        return new StopAdvisor(map(), members, gateways, StopAdvisorTest::counts, comparing,
+                new MoveTargets.Sizes(_ -> free, _ -> 1L << 38), 3_000);
     }
 
     private StopCheck check(String target) { return advisor().check(target).orElseThrow(); }
@@ -112,4 +114,14 @@ class StopAdvisorTest {
 
     @Test
     void nothingOfThatName() { assertThat(advisor().check("osd 9")).isEmpty(); }
+
+    @Test
+    void doesNotCountOnADiskThatIsStillBeingCompared() {
+        comparing = List.of(map().disks().getFirst());
+
+        assertThat(advisor().check("osd2").orElseThrow()).matches(check -> !check.ok()).extracting(check -> check.effects().getFirst())
+                .isEqualTo("Reads: 10 objects would need disks that are still being compared, as osd1 /d1; wait for that");
+        assertThat(advisor().check("osd1").orElseThrow().ok()).isTrue();
+        assertThat(advisor().check("osd4").orElseThrow().ok()).isTrue();
+    }
 }
