@@ -61,11 +61,7 @@ final class CheckDesk {
     }
 
     /** How many were news. */
-    int report(ClusterMap map, List<Finding> found) {
-        int news = findings.report(map, found);
-        keepFindings();
-        return news;
-    }
+    int report(ClusterMap map, List<Finding> found) { return findings.report(map, found); }
 
     /** For a leader only, by a view that has all of earlier terms. */
     void keepFindings(MetaReader reader, ClusterMap map) {
@@ -75,17 +71,11 @@ final class CheckDesk {
             left.forEach(open.kept()::hasRow);
             inherited = true;
         }
-        keepFindings();
-    }
-
-    private void keepFindings() {
         KeptFindings kept = open.kept();
-        kept.next().ifPresent(command -> {
+        kept.next(reader::isDamaged).ifPresent(command -> {
             var _ = submit.apply(command).whenCompleteAsync((answer, failure) -> {
                 kept.ended(command, answer instanceof MutationAnswer.Done);
-                if (answer instanceof MutationAnswer.Done) {
-                    keepFindings();
-                } else {
+                if (!(answer instanceof MutationAnswer.Done)) {
                     log.debug("findings were not kept, tried again soon reason={}", failure == null ? answer : failure.getMessage());
                 }
             }, underLock);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Makes the state's rows follow the {@link OpenFindings} of one term, one command at a time. One thread at a time. */
@@ -46,8 +47,12 @@ final class KeptFindings {
         }
     }
 
-    /** The caller submits it, and tells {@link #ended}. */
-    Optional<KeepFindings> next() {
+    /**
+     * The caller submits it, and tells {@link #ended}.
+     *
+     * @param listed as unrepairable: the state knows those, and each new try finds them again
+     */
+    Optional<KeepFindings> next(Predicate<ShardId> listed) {
         if (underWay || changed.isEmpty()) {
             return Optional.empty();
         }
@@ -58,13 +63,13 @@ final class KeptFindings {
             Finding finding = open.get(shard);
             if (finding == null) {
                 settled.add(shard);
-            } else {
+            } else if (!listed.test(shard)) {
                 found.add(finding);
+                mayHaveARow.add(shard);
             }
-            mayHaveARow.add(shard);
         }
-        underWay = true;
-        return Optional.of(new KeepFindings(found, settled));
+        underWay = !found.isEmpty() || !settled.isEmpty();
+        return underWay ? Optional.of(new KeepFindings(found, settled)) : Optional.empty();
     }
 
     void ended(KeepFindings command, boolean applied) {
