@@ -58,6 +58,27 @@ class FaultSwitchesTest extends OsdNodeFixture {
     }
 
     @Test
+    @DisplayName("S79: a whole OSD neither answers nor beats for its time, and then does both again by itself")
+    void fallsSilent() throws Exception {
+        try (OsdNode node = startWithSwitches()) {
+            assertThat(fault(node, OsdRequest.NO_DISK, 300_000)).matches(DiskControlled::done);
+            time.advance(Duration.ofSeconds(1));
+            int beats = meta.heartbeats.size();
+            var unanswered = node.handler().handle(new OsdRequest.Glance(), new RpcPeer(RpcPeer.Role.META, "meta1", 1))
+                    .toCompletableFuture();
+            time.advance(Duration.ofSeconds(290));
+            assertThat(unanswered).isNotDone();
+            assertThat(meta.heartbeats).hasSize(beats);
+
+            passUntil(() -> meta.heartbeats.size() > beats);
+            assertThat(unanswered).isCompletedExceptionally();
+            assertThat(
+                    node.handler().handle(new OsdRequest.Glance(), new RpcPeer(RpcPeer.Role.META, "meta1", 1)).toCompletableFuture().join())
+                    .isInstanceOfSatisfying(OsdResponse.Glanced.class, answer -> assertThat(answer.osd()).isEqualTo(OSD));
+        }
+    }
+
+    @Test
     @DisplayName("S78: a disk is FAILED for its time, comes back by itself, and is compared before it counts")
     void armsAFailure() throws Exception {
         try (OsdNode node = startWithSwitches()) {
