@@ -160,7 +160,10 @@ final class DiskSlot {
 
     /** The disk is served at another path now. */
     synchronized void forget(DiskId disk) {
-        lastIdentity = lastIdentity.filter(identity -> !identity.disk().equals(disk));
+        if (lastIdentity.filter(identity -> identity.disk().equals(disk)).isPresent()) {
+            lastIdentity = Optional.empty();
+            held = false;
+        }
     }
 
     synchronized boolean isKeptOut(Optional<Object> superblock) { return keptOut.isPresent() && keptOut.equals(superblock); }

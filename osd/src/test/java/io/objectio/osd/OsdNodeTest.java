@@ -16,9 +16,12 @@ import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
+import io.objectio.protocol.osd.OsdRequest.ControlScrub;
 import io.objectio.protocol.osd.OsdRequest.DiskFault;
+import io.objectio.protocol.osd.OsdRequest.ScrubOrder;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Reason;
+import io.objectio.protocol.rpc.RpcPeer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -146,6 +149,10 @@ class OsdNodeTest extends OsdNodeFixture {
             int beats = meta.heartbeats.size();
             time.advance(Duration.ofSeconds(10));
             assertThat(meta.heartbeats).as("it does not keep the other's place").hasSize(beats);
+
+            meta.lacking = List.of(Shards.id(15));
+            passUntil(() -> scrub(node, ScrubOrder.START).note().contains("not registered"));
+            assertThat(meta.told(Mutation.ShardsLost.class)).as("nor says that the other's shards are lost").isEmpty();
         }
     }
 
@@ -199,5 +206,10 @@ class OsdNodeTest extends OsdNodeFixture {
                     && change.state() == io.objectio.common.cluster.DiskState.FAILED && change.cause().equals("by order: test")));
             assertThat(node.failDisk(disk("nowhere"), "test")).isFalse();
         }
+    }
+
+    private OsdResponse.ScrubStatus scrub(OsdNode node, ScrubOrder order) {
+        return ((OsdResponse.ScrubIs) node.handler().handle(new ControlScrub(first, order), new RpcPeer(RpcPeer.Role.META, "meta1", 1))
+                .toCompletableFuture().join()).status();
     }
 }

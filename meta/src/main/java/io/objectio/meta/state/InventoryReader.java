@@ -98,7 +98,8 @@ final class InventoryReader {
     /** Is the shard on the disk, by the rows? What has been brought to a slot's next disk is on the one before as well, which may get the slot back. */
     private boolean expected(PgRow pg, BlobId blob, List<ShardException> exceptions, int index) {
         Slot slot = pg.slots().get(index);
-        return ShardHomes.of(exceptions, index).map(row -> row.elsewhere().filter(at -> at.disk().equals(asked.disk())).isPresent())
+        return ShardHomes.of(exceptions, index)
+                .map(row -> row.elsewhere().filter(at -> at.disk().equals(asked.disk()) && ShardHomes.ofThisLife(rows, at)).isPresent())
                 .orElseGet(() -> slot.home(blob).equals(asked.disk()) || (slot.settled(blob) && slot.names(asked.disk())));
     }
 }

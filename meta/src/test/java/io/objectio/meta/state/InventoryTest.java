@@ -10,6 +10,7 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.Epoch;
+import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.command.Command;
@@ -74,6 +75,9 @@ class InventoryTest {
         driver.submitWithout(new Mutation.ShardPlaced(shard, disk(8), LIFE, 0));
         assertThat(compare(8, Optional.empty(), Optional.empty()).missing()).containsExactly(shard);
         assertThat(compare(1, Optional.empty(), Optional.empty()).missing()).isEmpty();
+
+        driver.register(4, StateDriver.report(7, LIFE, DiskState.HEALTHY), StateDriver.report(8, Incarnation.of(1, 2), DiskState.HEALTHY));
+        assertThat(compare(8, Optional.empty(), Optional.empty()).missing()).as("that was an earlier life's").isEmpty();
     }
 
     @Test

@@ -151,8 +151,19 @@ public final class MetaReporter implements AutoCloseable {
         closedDiskChanged.set(true);
     }
 
-    /** One page, which changes nothing; it takes turns with those of disks that are compared. Fails if meta does not answer in time. */
+    /**
+     * One page, which changes nothing; it takes turns with those of disks that are compared. Fails if meta does not answer in time, and while it does not know this OSD: a
+     * clone of it lacks all that came since it was made.
+     */
     public CompletableFuture<MetaResponse.InventoryCompared> compare(MetaRequest.CompareInventory page) {
+        boolean known;
+        synchronized (this) {
+            known = state == State.REGISTERED;
+        }
+        if (!known || !fence.look()) {
+            return CompletableFuture
+                    .failedFuture(new IllegalStateException("this OSD is not registered, or has no answer to its heartbeats"));
+        }
         return comparison.ask(page);
     }
 

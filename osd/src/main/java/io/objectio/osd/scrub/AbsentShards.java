@@ -21,7 +21,7 @@ record AbsentShards(List<ShardId> shards, Optional<ShardId> next) {
      * Blocks.
      *
      * @param page all that the disk has listed from some place at or before after; empty: it has nothing behind
-     * @throws ExecutionException meta has not answered
+     * @throws ExecutionException meta or the disk has not answered; try again
      */
     static AbsentShards among(DiskStore store, Findings meta, Optional<ShardId> after, List<ShardEntry> page)
             throws InterruptedException, ExecutionException {
@@ -31,8 +31,12 @@ record AbsentShards(List<ShardId> shards, Optional<ShardId> next) {
         List<ShardId> absent = new ArrayList<>();
         for (ShardId shard : answer.missing()) {
             // It may have come since the page was listed.
-            if (store.verify(shard).get() instanceof ShardVerification.Absent) {
-                absent.add(shard);
+            switch (store.verify(shard).get()) {
+                case ShardVerification.Absent _,ShardVerification.Corrupt _ -> absent.add(shard);
+                case ShardVerification.Intact _ -> {
+                }
+                case ShardVerification.Busy _,ShardVerification.Unavailable _ ->
+                    throw new ExecutionException(new IllegalStateException("the disk does not answer now"));
             }
         }
         return new AbsentShards(absent, answer.next());

@@ -49,6 +49,8 @@ final class ScrubPass {
     private final RateLimit limit;
     /** The log may grow faster than it is read. */
     private long logBytesLeft;
+    /** A page is listed again for each shard that cannot be judged at once. */
+    private Optional<ShardId> comparedTo = Optional.empty();
     private int doubts;
     private long notedAt;
 
@@ -130,13 +132,17 @@ final class ScrubPass {
 
     /** False if it was stopped, or has to be done again. */
     private boolean compare(ScrubPlace place, List<ShardEntry> page) throws InterruptedException, ExecutionException {
+        Optional<ShardId> last = page.isEmpty() ? Optional.empty() : Optional.of(page.getLast().shard());
+        if (last.isPresent() && last.equals(comparedTo)) {
+            return true;
+        }
         Optional<ShardId> after = place.shard();
         do {
             AbsentShards absent;
             try {
                 absent = AbsentShards.among(store, around.findings(), after, page);
             } catch (ExecutionException e) {
-                scrub.standsStill("the metadata service does not say what the disk should have: " + e.getCause());
+                scrub.standsStill("its inventory cannot be compared with the metadata: " + e.getCause());
                 around.scheduler().pause(META_PATIENCE);
                 return false;
             }
@@ -150,6 +156,7 @@ final class ScrubPass {
             }
             after = absent.next();
         } while (after.isPresent() && scrub.wanted());
+        comparedTo = after.isEmpty() ? last : comparedTo;
         return after.isEmpty();
     }
 
