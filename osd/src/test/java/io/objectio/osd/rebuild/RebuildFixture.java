@@ -185,7 +185,8 @@ final class RebuildFixture {
 
     final MemoryNetwork network = new MemoryNetwork();
     final SystemScheduler scheduler = new SystemScheduler("rebuild-test");
-    final ExecutorService executor = Executors.newFixedThreadPool(2);
+    /** One thread, as a connection keeps its order: an AbandonShard must not overtake the first cell of the next try. */
+    final ExecutorService executor = Executors.newSingleThreadExecutor();
     final ReadMemory readMemory = ReadMemory.standard();
     private final Media media;
     final RebuildMemory memory;
