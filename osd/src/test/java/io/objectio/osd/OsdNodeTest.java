@@ -140,6 +140,11 @@ class OsdNodeTest extends OsdNodeFixture {
         try (OsdNode node = start(disk("a"))) {
             assertThat(node.registered()).isCompleted();
             int before = meta.told(Mutation.RegisterOsd.class).size();
+            meta.compares = false;
+            Files.move(disk("a"), disk("elsewhere"));
+            passUntil(() -> state(node, 0) == DiskState.AWAY);
+            Files.move(disk("elsewhere"), disk("a"));
+            passUntil(() -> node.disks().getFirst().cause().endsWith("is being compared"));
             meta.answer = Optional.of(new MutationAnswer.Refused(MetaError.NAME_IN_USE, "osd1 runs elsewhere"));
             meta.publish(
                     new ClusterMap(CLUSTER, Epoch.of(1, 2), List.of(new OsdRow(OSD, "elsewhere:9200", OsdState.UP)), List.of(), List.of()));
@@ -151,7 +156,10 @@ class OsdNodeTest extends OsdNodeFixture {
             assertThat(meta.heartbeats).as("it does not keep the other's place").hasSize(beats);
 
             meta.lacking = List.of(Shards.id(15));
+            meta.compares = true;
             passUntil(() -> scrub(node, ScrubOrder.START).note().contains("not registered"));
+            long end = time.nanos() + Duration.ofSeconds(10).toNanos();
+            passUntil(() -> time.nanos() > end);
             assertThat(meta.told(Mutation.ShardsLost.class)).as("nor says that the other's shards are lost").isEmpty();
         }
     }

@@ -82,6 +82,8 @@ public final class MetaReporter implements AutoCloseable {
     private final List<DiskStore> toCompare = new ArrayList<>();
     private final AtomicBoolean closedDiskChanged = new AtomicBoolean();
     private State state = State.UNKNOWN;
+    /** Meta takes this process for the OSD of its name; also while it registers one more disk. */
+    private volatile boolean accepted;
     private boolean registerAgain;
     private boolean beating;
     private boolean started;
@@ -101,12 +103,14 @@ public final class MetaReporter implements AutoCloseable {
         this.ticker = ticker;
         this.scheduler = scheduler;
         this.changes = new DiskChanges(meta, timings);
-        this.lost = new LostShards(meta, timings);
-        this.comparison = new InventoryComparison(meta, disks, timings, scheduler, changes::told,
+        // A clone of this OSD has the same disks, without all that came since it was made.
+        MetaChannel ofShards = meta.unless(() -> accepted ? Optional.empty() : Optional.of("this OSD is not registered"));
+        this.lost = new LostShards(ofShards, timings);
+        this.comparison = new InventoryComparison(ofShards, disks, timings, scheduler, changes::told,
                 store -> comparedWithMeta(store, compared));
         this.slow = new SlowDisks(slow);
         this.generations = new SeenGeneration(disks);
-        this.sweep = new CondemnedSweep(meta, disks, generations, timings);
+        this.sweep = new CondemnedSweep(ofShards, disks, generations, timings);
         this.mapWatcher = new MapWatcher(meta, fence, timings, ticker, scheduler, this::compareWithMap);
     }
 
@@ -151,20 +155,11 @@ public final class MetaReporter implements AutoCloseable {
         closedDiskChanged.set(true);
     }
 
-    /**
-     * One page, which changes nothing; it takes turns with those of disks that are compared. Fails if meta does not answer in time, and while it does not know this OSD: a
-     * clone of it lacks all that came since it was made.
-     */
+    /** One page, which changes nothing; it takes turns with those of disks that are compared. Fails without an answer in time, or without a lease. */
     public CompletableFuture<MetaResponse.InventoryCompared> compare(MetaRequest.CompareInventory page) {
-        boolean known;
-        synchronized (this) {
-            known = state == State.REGISTERED;
-        }
-        if (!known || !fence.look()) {
-            return CompletableFuture
-                    .failedFuture(new IllegalStateException("this OSD is not registered, or has no answer to its heartbeats"));
-        }
-        return comparison.ask(page);
+        return accepted && !fence.look()
+                ? CompletableFuture.failedFuture(new IllegalStateException("heartbeats are not answered"))
+                : comparison.ask(page);
     }
 
     /**
@@ -288,6 +283,7 @@ public final class MetaReporter implements AutoCloseable {
                 registeredNow();
             } else {
                 if (answer instanceof MutationAnswer.Refused(var error, var message)) {
+                    accepted = false;
                     refused(error + ": " + message);
                 }
                 synchronized (this) {
@@ -309,6 +305,7 @@ public final class MetaReporter implements AutoCloseable {
     }
 
     private void registeredNow() {
+        accepted = true;
         boolean again;
         List<DiskStore> known = List.of();
         synchronized (this) {
@@ -355,6 +352,7 @@ public final class MetaReporter implements AutoCloseable {
                 return;
             }
             if (forgotten) {
+                accepted = false;
                 log.info("meta does not know this OSD as it is now, registering again osd={}", self.osd());
                 register();
                 return;

@@ -11,9 +11,12 @@ import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,20 +40,40 @@ public final class MetaChannel {
 
     private final Rpc rpc;
     private final MetaAddresses addresses;
-    private final AtomicInteger current = new AtomicInteger();
-    private volatile boolean answering = true;
-    private volatile boolean closed;
+    private final AtomicInteger current;
+    private final AtomicBoolean answering;
+    private final AtomicBoolean closed;
+    private final Supplier<Optional<String>> obstacle;
 
     /** addresses: host:port of meta nodes, at least one. The network client stays the caller's. */
     public MetaChannel(Rpc rpc, List<String> addresses) {
         this.rpc = rpc;
         this.addresses = new MetaAddresses(addresses);
+        this.current = new AtomicInteger();
+        this.answering = new AtomicBoolean(true);
+        this.closed = new AtomicBoolean();
+        this.obstacle = Optional::empty;
+    }
+
+    private MetaChannel(MetaChannel shared, Supplier<Optional<String>> obstacle) {
+        this.rpc = shared.rpc;
+        this.addresses = shared.addresses;
+        this.current = shared.current;
+        this.answering = shared.answering;
+        this.closed = shared.closed;
+        this.obstacle = obstacle;
+    }
+
+    /** The same channel, on which nothing is sent while there is an obstacle: that is the NoAnswer then. */
+    public MetaChannel unless(Supplier<Optional<String>> obstacle) {
+        return new MetaChannel(this, obstacle);
     }
 
     /** The answer if it is of that type; NoAnswer otherwise. */
     public <A extends Message> CompletableFuture<A> ask(MetaRequest request, Class<A> type, Duration deadline) {
         CompletableFuture<A> result = new CompletableFuture<>();
-        ask(request, type, deadline, 1, result);
+        obstacle.get().ifPresentOrElse(why -> result.completeExceptionally(new NoAnswer(why)),
+                () -> ask(request, type, deadline, 1, result));
         return result;
     }
 
@@ -113,11 +136,10 @@ public final class MetaChannel {
     }
 
     /** What has no answer from here on says nothing about meta. */
-    public void close() { closed = true; }
+    public void close() { closed.set(true); }
 
     private void state(boolean now, String address, String why) {
-        if (answering != now && !closed) {
-            answering = now;
+        if (!closed.get() && answering.compareAndSet(!now, now)) {
             if (now) {
                 log.info("meta before=silent after=answering address={}", address);
             } else {
