@@ -52,10 +52,13 @@ class RottenIndexTest extends OsdNodeFixture {
         Path unfinished = new DiskLayout(disk("a")).largeFile(Shards.id(0), 1);
         Files.createDirectories(unfinished.getParent());
         Files.createFile(unfinished);
+        Files.createFile(Files.createDirectory(disk("a/quarantine/index-1")).resolve("CURRENT"));
 
         try (OsdNode node = start(disk("a"), disk("b"))) {
             assertReadsAll(node);
         }
+        assertThat(files.list(disk("a/quarantine"))).as("only the last index is kept").filteredOn(name -> name.startsWith("index-"))
+                .singleElement().isNotEqualTo("index-1");
     }
 
     private void assertReadsAll(OsdNode node) {

@@ -56,6 +56,7 @@ final class IndexOpener {
     }
 
     private ShardIndex anew(DiskLayout layout, DiskId disk, IndexException why) throws DiskRefused, DiskIoException {
+        removeOlderOnes(Quarantine.folder(io, layout));
         Path aside = layout.quarantine().resolve(DiskLayout.INDEX_ASIDE + clock.millis());
         log.error("index unusable, made again from the log path={} movedTo={}", layout.root(), aside, why);
         lastOpened.remove(disk);
@@ -67,6 +68,23 @@ final class IndexOpener {
             return claimed(layout, disk);
         } catch (IndexException e) {
             throw new DiskRefused(Reason.IO_ERROR, "disk " + layout.root() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Each may have gigabytes, which the new one needs; the last is enough to look at. */
+    private void removeOlderOnes(Path quarantine) {
+        try {
+            for (String name : io.list(quarantine)) {
+                if (name.startsWith(DiskLayout.INDEX_ASIDE)) {
+                    Path index = quarantine.resolve(name);
+                    for (String file : io.list(index)) {
+                        io.unlink(index.resolve(file));
+                    }
+                    io.unlink(index);
+                }
+            }
+        } catch (DiskIoException e) {
+            log.warn("an older index is not removed path={} cause=\"{}\"", quarantine, e.getMessage());
         }
     }
 

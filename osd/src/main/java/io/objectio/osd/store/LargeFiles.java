@@ -102,7 +102,7 @@ final class LargeFiles {
                 unlink(io, file);
                 removed++;
             } else {
-                io.rename(file, layout.quarantine().resolve(names.get(i)));
+                io.rename(file, Quarantine.folder(io, layout).resolve(names.get(i)));
                 kept++;
             }
         }

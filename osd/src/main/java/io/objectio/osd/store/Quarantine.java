@@ -28,6 +28,15 @@ final class Quarantine {
         this.cached = cached;
     }
 
+    /** Made anew if somebody has emptied it too well. */
+    static Path folder(DiskIo io, DiskLayout layout) throws DiskIoException {
+        if (io.identify(layout.quarantine()).isEmpty()) {
+            io.createDirectory(layout.quarantine());
+            io.syncDirectory(layout.root());
+        }
+        return layout.quarantine();
+    }
+
     /** Ends with whether anything was kept. */
     CompletableFuture<Boolean> keep(ShardId shard, IndexEntry damaged) {
         cached.forget(shard);
@@ -39,6 +48,7 @@ final class Quarantine {
     private boolean keepNow(ShardId shard, IndexEntry damaged) {
         Path to = parts.layout().quarantine().resolve(DiskLayout.name(shard) + String.format("-%016x", damaged.sequence()));
         try {
+            folder(parts.io(), parts.layout());
             boolean kept = damaged.kind() == IndexEntry.Kind.SHARD ? copyRecord(damaged, to) : moveFile(shard, damaged, to);
             if (kept) {
                 parts.io().syncDirectory(parts.layout().quarantine());

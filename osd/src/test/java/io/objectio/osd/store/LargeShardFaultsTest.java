@@ -1,6 +1,7 @@
 package io.objectio.osd.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
@@ -141,6 +142,21 @@ class LargeShardFaultsTest extends FaultyStoreFixture {
 
             Ticks.until(store, DiskState.SUSPECT);
             assertThat(verify(store, 7)).isInstanceOf(ShardVerification.Intact.class);
+        }
+    }
+
+    @Test
+    void aQuarantineThatSomebodyRemovedIsMadeAnew() throws Exception {
+        try (DiskStore store = open()) {
+            assertThat(get(putLarge(store, 7))).isInstanceOf(WriteResult.Stored.class);
+            disk.plant(largeFile(7), new byte[100]);
+            Path quarantine = new DiskLayout(root).quarantine();
+            disk.unlink(quarantine);
+
+            assertThat(get(putLarge(store, 7))).isInstanceOf(WriteResult.Stored.class);
+
+            await().until(() -> disk.identify(quarantine).isPresent() && disk.list(quarantine).size() == 1);
+            assertThat(store.stats().state()).isEqualTo(DiskState.HEALTHY);
         }
     }
 }
