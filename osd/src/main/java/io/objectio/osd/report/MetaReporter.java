@@ -305,10 +305,10 @@ public final class MetaReporter implements AutoCloseable {
     }
 
     private void registeredNow() {
-        accepted = true;
         boolean again;
         List<DiskStore> known = List.of();
         synchronized (this) {
+            accepted = true;
             again = registerAgain;
             registerAgain = false;
             state = again ? State.UNKNOWN : State.REGISTERED;
@@ -346,13 +346,13 @@ public final class MetaReporter implements AutoCloseable {
                 beating = false;
                 if (forgotten && state == State.REGISTERED) {
                     state = State.UNKNOWN;
+                    accepted = false;
                 }
             }
             if (seen == null || !believed) {
                 return;
             }
             if (forgotten) {
-                accepted = false;
                 log.info("meta does not know this OSD as it is now, registering again osd={}", self.osd());
                 register();
                 return;

@@ -9,6 +9,7 @@ import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskRefused.Reason;
 import io.objectio.osd.index.IndexException;
 import io.objectio.osd.index.ShardIndex;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -75,8 +76,8 @@ final class IndexOpener {
     private void removeOlderOnes(Path quarantine) {
         try {
             for (String name : io.list(quarantine)) {
-                if (name.startsWith(DiskLayout.INDEX_ASIDE)) {
-                    Path index = quarantine.resolve(name);
+                Path index = quarantine.resolve(name);
+                if (name.matches(DiskLayout.INDEX_ASIDE + "\\d+") && !Files.isSymbolicLink(index)) {
                     for (String file : io.list(index)) {
                         io.unlink(index.resolve(file));
                     }

@@ -28,9 +28,9 @@ final class Quarantine {
         this.cached = cached;
     }
 
-    /** Made anew if somebody has emptied it too well. */
+    /** Made anew if somebody has emptied it too well; not at the path of a disk that is gone. */
     static Path folder(DiskIo io, DiskLayout layout) throws DiskIoException {
-        if (io.identify(layout.quarantine()).isEmpty()) {
+        if (io.identify(layout.quarantine()).isEmpty() && io.identify(layout.log()).isPresent()) {
             io.createDirectory(layout.quarantine());
             io.syncDirectory(layout.root());
         }
