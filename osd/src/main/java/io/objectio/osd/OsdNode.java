@@ -157,6 +157,11 @@ public final class OsdNode implements AutoCloseable {
         public CompletableFuture<Void> damaged(DiskStore store, List<ShardId> shards) {
             return reporter.shardsLost(store.identity(), shards);
         }
+
+        @Override
+        public CompletableFuture<?> doubted(DiskStore store, List<ShardId> shards) {
+            return reporter.doubt(store.identity().disk(), shards);
+        }
     }
 
     /** Tells meta what becomes of the disks; the reporter is there before the first disk is opened. */

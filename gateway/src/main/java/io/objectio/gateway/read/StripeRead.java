@@ -200,7 +200,8 @@ final class StripeRead {
 
     private CellAnswer check(ReadAction.Fetch fetch, @Nullable Message answer, @Nullable Throwable failure) {
         return switch (answer) {
-            case OsdResponse.CellData(var crcs, var bytes, var checkedHere) -> bytes.length() == fetch.length()
+            case OsdResponse.CellData(var shardCrc, var crcs, var bytes, var checkedHere) -> bytes.length() == fetch.length()
+                    && shardCrc == job.blob().shardCrcs().get(fetch.index())
                     && (checkedHere || crcs.equals(CrcList.of(Crc.granules(shard(fetch.index()), fetch.offset(), bytes.bytes()))))
                             ? CellAnswer.INTACT
                             : CellAnswer.CORRUPT;
@@ -227,7 +228,7 @@ final class StripeRead {
         int index = fetch.index();
         boolean keep = !closed && checked == CellAnswer.INTACT && answer != null && machine.expects(index, fetch.sending());
         List<ReadAction> actions = machine.answered(index, fetch.sending(), checked, now());
-        if (keep && answer instanceof OsdResponse.CellData(var granules, var bytes, var _)) {
+        if (keep && answer instanceof OsdResponse.CellData(_, var granules, var bytes, var _)) {
             drop(index);
             data[index] = bytes;
             crcs[index] = granules;

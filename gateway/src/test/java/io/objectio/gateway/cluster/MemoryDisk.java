@@ -71,6 +71,13 @@ public final class MemoryDisk {
         });
     }
 
+    /** A bit of the shard flips, and all its CRCs are made anew. */
+    public void falsify(ShardId shard, int at) {
+        damage(shard, at);
+        stored.computeIfPresent(shard, (_, was) -> new Stored(was.bytes, Crc.granules(shard, 0, ByteBuffer.wrap(was.bytes)),
+                Crc.of(ByteBuffer.wrap(was.bytes)), was.manifest));
+    }
+
     public int openShards() { return open.size(); }
 
     public void refuseWrites(OsdResponse.@Nullable Reason reason) { refuseWrites = reason; }
@@ -197,7 +204,7 @@ public final class MemoryDisk {
         if (forgeCrcs) {
             crcs = Crc.granules(request.shard(), request.offset(), data);
         }
-        return new OsdResponse.CellData(CrcList.of(crcs), CountedPayload.unpooled(data));
+        return new OsdResponse.CellData(shard.shardCrc, CrcList.of(crcs), CountedPayload.unpooled(data));
     }
 
     private static OsdResponse same(Stored known, OsdRequest.WriteCell cell, byte[] bytes) {

@@ -39,7 +39,7 @@ class SlowDiskTest {
         @Override
         public CompletableFuture<Message> call(String address, Message request, Duration deadline) {
             now.addAndGet(pace.toNanos());
-            return pause.thenApply(_ -> new OsdResponse.CellData(CrcList.empty(), Payload.empty()));
+            return pause.thenApply(_ -> new OsdResponse.CellData(0, CrcList.empty(), Payload.empty()));
         }
 
         @Override

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.gateway.read.ReadUnavailableException;
 import io.objectio.protocol.meta.MetaResponse;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +34,22 @@ class WrongBlobTest {
 
             assertThat(sent).hasValueLessThan(size);
             assertThat(path.findings.wrongBlobCount()).isOne();
+        }
+    }
+
+    @Test
+    @DisplayName("R8: a shard that is not the committed one gives no byte to a range, nor to what is decoded")
+    void aWrongShardIsReadAround() throws Exception {
+        try (DataPath path = new DataPath(6, 1, DataPath.SMALL_CELLS)) {
+            byte[] bytes = DataPath.bytes(600_000, 1);
+            MetaResponse.ObjectFound found = path.put(bytes);
+            for (int disk : List.of(1, 5)) {
+                path.disk(disk).falsify(path.disk(disk).stored().firstKey(), 7);
+            }
+
+            assertThat(path.get(found, 0, 99)).isEqualTo(Arrays.copyOf(bytes, 100));
+            assertThat(path.get(found, 0, bytes.length - 1)).isEqualTo(bytes);
+            assertThat(path.findings.corruptCount()).isPositive();
         }
     }
 }

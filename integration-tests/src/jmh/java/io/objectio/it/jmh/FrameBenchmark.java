@@ -63,7 +63,7 @@ public class FrameBenchmark {
         message = switch (kind) {
             case WRITE_CELL -> new OsdRequest.WriteCell(DISK, SHARD, Epoch.of(1, 1), 16 << 20, 0, crcs, Optional.empty(), cell);
             case READ_CELL -> new OsdRequest.ReadCell(DISK, SHARD, 0, CELL_BYTES);
-            case CELL_DATA -> new OsdResponse.CellData(crcs, cell);
+            case CELL_DATA -> new OsdResponse.CellData(0, crcs, cell);
         };
         head = ByteBuffer.wrap(encode().head());
     }

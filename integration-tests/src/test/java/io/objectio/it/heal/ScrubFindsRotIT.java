@@ -9,6 +9,8 @@ import io.objectio.it.cluster.Clients;
 import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.cluster.StandaloneProcess;
+import io.objectio.osd.store.ShardEntry;
+import io.objectio.osd.store.Shards;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,7 +72,7 @@ class ScrubFindsRotIT {
     }
 
     @Test
-    @DisplayName("R10: a shard of which its disk knows nothing any more is missed by the scrub, and made anew")
+    @DisplayName("R8, R10: a shard of which its disk knows nothing, and one that is sound and not the committed one, are found by the scrub and made anew")
     void findsWhatIsNotThere() throws Exception {
         Path data = folder.resolve("data");
         ClusterId cluster;
@@ -77,19 +80,30 @@ class ScrubFindsRotIT {
             cluster = ClusterId.parse(store.credential("cluster_id"));
             client.createBucket(request -> request.bucket(BUCKET));
             put(client, "large", 6_000_000);
-            await().atMost(PATIENCE).until(() -> isWhole(store, "large"));
+            put(client, "small", 60_000);
+            await().atMost(PATIENCE).until(() -> isWhole(store, "large") && isWhole(store, "small"));
             assertThat(store.stop()).isZero();
         }
-        try (OfflineDisk disk = new OfflineDisk(data.resolve(data.relativize(largeFile(data)).getName(0)), cluster)) {
-            disk.store().delete(disk.shards()).join();
+        for (int i = 1; i <= 8; i++) {
+            try (OfflineDisk disk = new OfflineDisk(data.resolve("disk" + i), cluster)) {
+                for (ShardEntry entry : disk.store().list(Optional.empty(), 10, false).join()) {
+                    if (entry.shard().index() == (entry.length() < 60_000 ? 5 : 0)) {
+                        disk.store().delete(List.of(entry.shard())).join();
+                    }
+                    if (entry.shard().index() == 5 && entry.length() < 60_000) {
+                        disk.store().put(Shards.put(entry.shard(), Shards.bytes(1, (int) entry.length()))).join();
+                    }
+                }
+            }
         }
         try (StandaloneProcess store = StandaloneProcess.start(data)) {
             assertThat(OperatorCli.run(store, "object", "verify", BUCKET + "/large").out()).contains("5 healthy shards");
+            assertThat(isWhole(store, "small")).isFalse();
 
             scrub(store, "start");
             awaitEnd(store);
-            assertThat(scrub(store, "status")).contains("Damaged:    1 shard");
-            await().atMost(PATIENCE).until(() -> isWhole(store, "large"));
+            assertThat(scrub(store, "status")).contains("Damaged:    2 shards");
+            await().atMost(PATIENCE).until(() -> isWhole(store, "large") && isWhole(store, "small"));
         }
     }
 

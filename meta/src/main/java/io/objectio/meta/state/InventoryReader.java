@@ -13,10 +13,11 @@ import io.objectio.protocol.meta.MetaResponse.ShardException;
 import io.objectio.protocol.meta.Mutation.ShardsLost;
 import io.objectio.protocol.wire.FieldReader;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Supplier;
 
 /** What the state has on a disk and the disk has not. Reads a bounded number of rows; whoever asks goes on from there. */
 final class InventoryReader {
@@ -25,7 +26,8 @@ final class InventoryReader {
 
     private final Rows rows;
     private final CompareInventory asked;
-    private final Set<ShardId> present;
+    /** With its place in the question. */
+    private final Map<ShardId, Integer> present = new HashMap<>();
     private final List<ShardId> missing = new ArrayList<>();
     private int read;
     /** The last blob that was compared, of whatever group. */
@@ -34,7 +36,9 @@ final class InventoryReader {
     private InventoryReader(Rows rows, CompareInventory asked) {
         this.rows = rows;
         this.asked = asked;
-        this.present = new HashSet<>(asked.present());
+        for (int i = 0; i < asked.present().size(); i++) {
+            present.put(asked.present().get(i), i);
+        }
     }
 
     static InventoryCompared compare(Rows rows, CompareInventory asked) {
@@ -76,24 +80,29 @@ final class InventoryReader {
                 }
                 last = Optional.of(end);
                 read++;
-                compare(pg, blob, excepted ? BlobCatalog.exceptions(rows, pg.id(), blob) : List.of());
+                compare(pg, blob, excepted ? BlobCatalog.exceptions(rows, pg.id(), blob) : List.of(),
+                        () -> family == Family.BLOBS ? Optional.of(BlobRecord.of(cursor.value())) : BlobCatalog.find(rows, pg.id(), blob));
             }
         }
         return Optional.empty();
     }
 
-    private void compare(PgRow pg, BlobId blob, List<ShardException> exceptions) {
+    private void compare(PgRow pg, BlobId blob, List<ShardException> exceptions, Supplier<Optional<BlobRecord>> record) {
         for (int index = 0; index < pg.slots().size(); index++) {
             ShardId shard = new ShardId(pg.id(), blob, index);
             boolean inRange = asked.after().filter(after -> shard.compareTo(after) <= 0).isEmpty()
                     && asked.upTo().filter(upTo -> shard.compareTo(upTo) > 0).isEmpty();
-            if (inRange && expected(pg, blob, exceptions, index) && !present.contains(shard) && isKept(shard)) {
+            if (inRange && expected(pg, blob, exceptions, index) && lacks(shard, record)) {
                 missing.add(shard);
             }
         }
     }
 
-    private boolean isKept(ShardId shard) { return BlobCatalog.findKept(rows, shard.pg(), shard.blob()).isPresent(); }
+    private boolean lacks(ShardId shard, Supplier<Optional<BlobRecord>> record) {
+        Integer at = present.get(shard);
+        return (at == null || asked.crcs().size() > 0) && record.get().filter(blob -> blob.life() != BlobRecord.Life.CONDEMNED
+                && (at == null || blob.shardCrcs().get(shard.index()) != asked.crcs().get(at))).isPresent();
+    }
 
     /** Is the shard on the disk, by the rows? What has been brought to a slot's next disk is on the one before as well, which may get the slot back. */
     private boolean expected(PgRow pg, BlobId blob, List<ShardException> exceptions, int index) {

@@ -5,6 +5,7 @@ import static io.objectio.meta.state.StateDriver.PG;
 import static io.objectio.meta.state.StateDriver.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.checksum.CrcList;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
@@ -221,5 +222,18 @@ class InventoryTest {
         assertThat(compare(1, Optional.empty(), Optional.empty()).missing()).as("known to be missing").isEmpty();
         driver.submitWithout(new Mutation.ShardPlaced(lost, disk(1), LIFE, driver.reading(MetaReader::lossesSeen)));
         assertThat(compare(1, Optional.empty(), Optional.empty()).missing()).as("said by one who looked since").containsExactly(lost);
+    }
+
+    @Test
+    @DisplayName("R8: a shard with another CRC than its commit's is named, at home or elsewhere")
+    void namesWhatIsNotTheCommittedShard() {
+        List<ShardId> shards = List.of(put("a"), put("b"), put("c"));
+        driver.submitWithout(new Mutation.ShardsLost(disk(1), LIFE, List.of(shards.getLast())));
+        driver.submitWithout(new Mutation.ShardPlaced(shards.getLast(), disk(8), LIFE, 0));
+
+        for (int number : List.of(1, 8)) {
+            var asked = new MetaRequest.CompareInventory(disk(number), Optional.empty(), Optional.empty(), shards, CrcList.of(1, 9, 9));
+            assertThat(((InventoryCompared) driver.ask(asked)).missing()).containsExactly(shards.get(number == 1 ? 1 : 2));
+        }
     }
 }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * source that fails in the middle is replaced from that piece on.
  *
  * <pre>
- * 1 look at each target       good there: done; other bytes: refused; damaged: remembered
+ * 1 look at each target       good there: done; other bytes: refused on another OSD; damaged: remembered
  * 2 for each piece            read a copy or k survivors (the next piece meanwhile), decode, append
  *                             too few: again from the start, granule by granule, with the good parts of damaged shards
  * 3 the CRC of the commit     differs: again from the start, without sources whose own CRC is not the commit's, and each granule is checked

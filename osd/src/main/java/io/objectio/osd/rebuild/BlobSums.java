@@ -146,7 +146,7 @@ final class BlobSums {
     private Payload cell(PgId pg, BlobId blob, Place place, CompletableFuture<Message> asked, long offset, int length)
             throws InterruptedException, NotReadable {
         switch (calls.end(asked, () -> ask(pg, blob, place, offset, length))) {
-            case Calls.Answer.Said(OsdResponse.CellData(CrcList crcs, Payload data, var _)) -> {
+            case Calls.Answer.Said(OsdResponse.CellData(_, CrcList crcs, Payload data, var _)) -> {
                 OptionalLong wrong = Crc.firstWrong(new ShardId(pg, blob, place.index()), offset, data.bytes(), crcs);
                 if (data.length() == length && wrong.isEmpty()) {
                     return data;

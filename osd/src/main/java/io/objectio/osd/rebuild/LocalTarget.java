@@ -44,12 +44,9 @@ final class LocalTarget implements ShardTarget {
     @Override
     public Found look() throws RebuildFailed, InterruptedException {
         return switch (await(() -> store.verify(head.shard()), ShardVerification.Busy.class)) {
-            case ShardVerification.Intact(_, long length, int found) -> {
-                if (length != head.length() || found != crc) {
-                    throw RemoteTarget.other(head.shard(), length, found, head.length(), crc);
-                }
-                yield Found.GOOD;
-            }
+            // No part of other bytes is good; they stay until the proven ones take their place.
+            case ShardVerification.Intact(_, long length, int found) ->
+                length == head.length() && found == crc ? Found.GOOD : Found.NOTHING;
             case ShardVerification.Absent _ -> Found.NOTHING;
             case ShardVerification.Corrupt _ -> Found.DAMAGED;
             case ShardVerification.Unavailable(_, var state, var cause) -> throw failed(Reasons.unavailable(state, cause));

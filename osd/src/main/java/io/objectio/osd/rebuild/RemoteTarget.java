@@ -61,7 +61,8 @@ final class RemoteTarget implements ShardTarget {
         };
     }
 
-    static RebuildFailed other(ShardId shard, long length, int crc, long wantedLength, int wantedCrc) {
+    /** Only its own OSD replaces it. */
+    private static RebuildFailed other(ShardId shard, long length, int crc, long wantedLength, int wantedCrc) {
         return new RebuildFailed(Reason.DIFFERENT_BYTES,
                 String.format(
                         "%s is there intact with %d bytes and crc %08x, and its commit says %d bytes and crc %08x; it is left as it is",

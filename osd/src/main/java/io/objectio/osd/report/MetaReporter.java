@@ -19,6 +19,7 @@ import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStore;
 import io.objectio.protocol.client.MetaChannel;
 import io.objectio.protocol.meta.DiskReport;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
@@ -179,6 +180,12 @@ public final class MetaReporter implements AutoCloseable {
     /** What meta has of a blob now; fails where meta does not answer. */
     public CompletableFuture<MetaResponse.RepairBlobs> rows(PgId pg, BlobId blob) {
         return meta.ask(new MetaRequest.GetRepairBlobs(pg, List.of(blob)), MetaResponse.RepairBlobs.class, timings.callDeadline());
+    }
+
+    /** Asks repair to look at them; fails where meta does not answer. */
+    public CompletableFuture<MetaResponse.FindingsTaken> doubt(DiskId disk, List<ShardId> shards) {
+        List<Finding> findings = shards.stream().map(shard -> new Finding(shard, disk, Finding.Kind.CORRUPT)).toList();
+        return meta.ask(new MetaRequest.ReportFindings(findings), MetaResponse.FindingsTaken.class, timings.callDeadline());
     }
 
     /** Shards of a disk that cannot be read there any more, by what this OSD itself has verified; told to meta until it has taken them, and the future ends. */

@@ -10,7 +10,7 @@ public interface BlobCheck {
     sealed interface Outcome {
         record Good() implements Outcome {}
 
-        /** Every granule has its CRC and the whole is not what was committed: no damage of a disk, and nothing that repair can mend. */
+        /** Every granule has its CRC and the whole is not what was committed: no damage of a disk. Repair mends it only where single shards are not the committed ones. */
         record Wrong(String what) implements Outcome {}
 
         /** Not all of it can be read, or it is no blob any more. */

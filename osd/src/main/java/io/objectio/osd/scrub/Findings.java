@@ -14,4 +14,7 @@ public interface Findings {
 
     /** Shards that cannot be read any more, some of them more than once. Ends when the metadata service has answered, however long that takes. */
     CompletableFuture<Void> damaged(DiskStore store, List<ShardId> shards);
+
+    /** Shards that repair is to compare with their commits; at most a page. Fails if it does not answer in time. */
+    CompletableFuture<?> doubted(DiskStore store, List<ShardId> shards);
 }

@@ -138,26 +138,37 @@ final class ScrubPass {
         }
         Optional<ShardId> after = place.shard();
         do {
-            AbsentShards absent;
+            ComparedPage compared;
             try {
-                absent = AbsentShards.among(store, around.findings(), after, page);
+                compared = ComparedPage.of(store, around.findings(), after, page);
+                doubt(compared.different());
             } catch (ExecutionException e) {
                 scrub.standsStill("its inventory cannot be compared with the metadata: " + e.getCause());
                 around.scheduler().pause(META_PATIENCE);
                 return false;
             }
-            if (!absent.shards().isEmpty()) {
-                log.warn("scrub misses shards disk={} count={} first={}", store.identity().disk(), absent.shards().size(),
-                        absent.shards().getFirst());
-                report(absent.shards());
-                for (ShardId _ : absent.shards()) {
-                    count(place, 0, 0, true);
-                }
+            if (!compared.absent().isEmpty()) {
+                log.warn("scrub misses shards disk={} count={} first={}", store.identity().disk(), compared.absent().size(),
+                        compared.absent().getFirst());
+                report(compared.absent());
             }
-            after = absent.next();
+            for (int i = compared.absent().size() + compared.different().size(); i > 0; i--) {
+                count(place, 0, 0, true);
+            }
+            after = compared.next();
         } while (after.isPresent() && scrub.wanted());
         comparedTo = after.isEmpty() ? last : comparedTo;
         return after.isEmpty();
+    }
+
+    /** Not reported lost: it may be the commit that is wrong. */
+    private void doubt(List<ShardId> different) throws InterruptedException, ExecutionException {
+        if (!different.isEmpty()) {
+            around.findings().doubted(store, different).get();
+            log.error(
+                    "scrub found shards that are sound and not the committed ones; no disk does that, keep this log disk={} count={} first={}",
+                    store.identity().disk(), different.size(), different.getFirst());
+        }
     }
 
     /** False if it cannot be judged now. */
@@ -219,7 +230,7 @@ final class ScrubPass {
             case BlobCheck.Outcome.Good _ -> blobChecked(shard, false);
             case BlobCheck.Outcome.Wrong(String what) -> {
                 log.error(
-                        "scrub found a blob that is not what was committed, which no repair can mend; keep this log pg={} blob={} what=\"{}\"",
+                        "scrub found a blob that is not what was committed; keep this log pg={} blob={} what=\"{}\"",
                         shard.pg(), shard.blob(), what);
                 blobChecked(shard, true);
             }

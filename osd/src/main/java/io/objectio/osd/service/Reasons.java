@@ -56,8 +56,9 @@ public final class Reasons {
                 yield new Refused(Reason.BAD_REQUEST,
                         "a read of " + length + " bytes at " + found.offset() + " of " + found.shard() + " ends inside a granule");
             }
-            case ShardRead.Intact intact -> new OsdResponse.CellData(intact.granuleCrcs(), intact.bytes(), true);
-            case ShardRead.Unchecked unchecked -> new OsdResponse.CellData(unchecked.granuleCrcs(), unchecked.bytes(), false);
+            case ShardRead.Intact intact -> new OsdResponse.CellData(intact.shardCrc(), intact.granuleCrcs(), intact.bytes(), true);
+            case ShardRead.Unchecked unchecked ->
+                new OsdResponse.CellData(unchecked.shardCrc(), unchecked.granuleCrcs(), unchecked.bytes(), false);
             case ShardRead.Absent(var shard) -> new Refused(Reason.ABSENT, shard + " is not on this disk");
             case ShardRead.OutOfRange(var shard, var shardLength) ->
                 new Refused(Reason.BAD_REQUEST, shard + " has " + shardLength + " bytes, the read begins behind them");

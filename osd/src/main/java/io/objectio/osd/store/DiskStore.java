@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * The shards of one disk.
  *
  * <p>Durability: {@link WriteResult.Stored} and {@link DeleteResult.Deleted} mean that a crash at any later moment keeps the effect. A shard
- * is written once under its id: the same bytes again are Stored, other bytes are {@link WriteResult.DifferentBytes}.
+ * is written once under its id: the same bytes again are Stored, other bytes are {@link WriteResult.DifferentBytes} unless a rebuild has proven them.
  *
  * <p>Threads: any. No method waits for the disk but {@link #close}; futures complete normally with one of the listed results (never
  * exceptionally, save for a bug) on threads of the disk, where nothing may block. Payloads that are given are taken over: the store releases
@@ -40,6 +40,7 @@ public interface DiskStore extends AutoCloseable {
     /**
      * The same for several rebuilt ones, which share a sync; one result for each, in the order given. The granules'
      * CRCs must be what the caller has just summed of these very bytes: they are compared with the shard's CRC, and the bytes are not read again.
+     * That must be the CRC of the blob's commit, as they replace other bytes under their ids.
      * Beside clients they share several short syncs, and the caller waits here for the turn of each.
      */
     List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts);
@@ -54,7 +55,7 @@ public interface DiskStore extends AutoCloseable {
 
     /**
      * The same for who may wait while clients are served: on threads of its own, in turn with the reads in the background. A caller of low priority has to use this
-     * one, as a thread that is started for it inherits the priority for good. Granules' CRCs are believed as by {@link #putAllInBackground}.
+     * one, as a thread that is started for it inherits the priority for good. Granules' CRCs are believed, and other bytes replaced, as by {@link #putAllInBackground}.
      */
     WriteOpening openShardWriteInBackground(Object owner, ShardHead head);
 

@@ -35,7 +35,11 @@ final class LargeShardWrite implements ShardWrite {
     /** What a write needs of its store. */
     record Surroundings(DiskIo io, DiskLayout layout, LargeDirectories directories, DiskHealth health, Semaphore cells,
             SpilledShards spilled,
-            Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog) {}
+            Function<LogEntry.Write, CompletableFuture<WriteResult>> appendToLog) {
+        Surroundings appendingBy(Function<LogEntry.Write, CompletableFuture<WriteResult>> other) {
+            return new Surroundings(io, layout, directories, health, cells, spilled, other);
+        }
+    }
 
     /** How a cell gets into the file. */
     interface CellWriter {

@@ -36,16 +36,20 @@ final class ShardCommits {
 
     /** Takes over the write's payloads. */
     CompletableFuture<WriteResult> commit(LogEntry.Write write) {
-        return commit(List.of(write)).getFirst();
+        return commit(List.of(write), false).getFirst();
     }
 
-    /** The same for several, which share a sync. */
-    List<CompletableFuture<WriteResult>> commit(List<LogEntry.Write> writes) {
+    /** The same for several, which share a sync and have the CRCs of their commits: they replace other bytes, too. */
+    List<CompletableFuture<WriteResult>> commitProven(List<LogEntry.Write> writes) {
+        return commit(writes, true);
+    }
+
+    private List<CompletableFuture<WriteResult>> commit(List<LogEntry.Write> writes, boolean proven) {
         writes.forEach(write -> write.data().forEach(Payload::retain));
         List<CompletableFuture<LogOutcome>> outcomes = parts.log().submit(writes);
         List<CompletableFuture<WriteResult>> results = new ArrayList<>(writes.size());
         for (LogEntry.Write write : writes) {
-            results.add(submitted(write, outcomes.isEmpty() ? Optional.empty() : Optional.of(outcomes.get(results.size())))
+            results.add(submitted(write, outcomes.isEmpty() ? Optional.empty() : Optional.of(outcomes.get(results.size())), proven)
                     .whenComplete((_, _) -> write.data().forEach(Payload::release)));
         }
         return results;
@@ -53,16 +57,17 @@ final class ShardCommits {
 
     private CompletableFuture<WriteResult> replace(IndexEntry damaged, LogEntry.Write write) {
         write.data().forEach(Payload::retain);
-        return submitted(write, parts.log().submit(new LogEntry.Replace(damaged.sequence(), write)));
+        return submitted(write, parts.log().submit(new LogEntry.Replace(damaged.sequence(), write)), false);
     }
 
     /** The log was offered references of its own; outcome: empty if it has not taken them. */
-    private CompletableFuture<WriteResult> submitted(LogEntry.Write write, Optional<CompletableFuture<LogOutcome>> outcome) {
+    private CompletableFuture<WriteResult> submitted(LogEntry.Write write, Optional<CompletableFuture<LogOutcome>> outcome,
+            boolean proven) {
         if (outcome.isEmpty()) {
             write.data().forEach(Payload::release);
             return completedFuture(new WriteResult.Busy(write.shard(), "the log's queue is full"));
         }
-        return outcome.get().thenCompose(done -> after(write, done)).thenApply(this::unlessTheDiskIsLost);
+        return outcome.get().thenCompose(done -> after(write, done, proven)).thenApply(this::unlessTheDiskIsLost);
     }
 
     /** A write that began before the disk failed or went away has its record in a log that may be gone. */
@@ -73,7 +78,7 @@ final class ShardCommits {
                 : result;
     }
 
-    private CompletableFuture<WriteResult> after(LogEntry.Write write, LogOutcome outcome) {
+    private CompletableFuture<WriteResult> after(LogEntry.Write write, LogOutcome outcome, boolean proven) {
         ShardId shard = write.shard();
         return switch (outcome) {
             case LogOutcome.Done(Optional<IndexEntry> replaced) -> {
@@ -84,6 +89,7 @@ final class ShardCommits {
             }
             case LogOutcome.Nothing(Optional<IndexEntry> present) ->
                 unlessDamaged(write, present.orElseThrow(), new WriteResult.Stored(shard, write.length(), write.shardCrc(), true));
+            case LogOutcome.Different(IndexEntry present) when proven -> replace(present, write);
             case LogOutcome.Different(IndexEntry present) ->
                 unlessDamaged(write, present, new WriteResult.DifferentBytes(shard, present.shardCrc(), write.shardCrc()));
             case LogOutcome.NoSpace _ -> completedFuture(new WriteResult.Full(shard, parts.space().space().freeBytes(), write.length()));

@@ -24,7 +24,7 @@ public sealed interface ShardRead {
     record Intact(ShardId shard, long shardLength, int shardCrc, long offset, CrcList granuleCrcs, Payload bytes) implements Found {}
 
     /** As the disk gave them: the receiver proves them, or what it makes of them. Only {@link DiskStore#readInBackground} answers so. */
-    record Unchecked(ShardId shard, long offset, CrcList granuleCrcs, Payload bytes) implements Found {}
+    record Unchecked(ShardId shard, int shardCrc, long offset, CrcList granuleCrcs, Payload bytes) implements Found {}
 
     /** Not on this disk. */
     record Absent(ShardId shard) implements ShardRead {}

@@ -292,7 +292,7 @@ final class ShardReader {
                         .of(corruptRead(shard, entry, "its file ends at " + (offset + count) + " of " + entry.dataLength()));
             }
             return Optional.of(background
-                    ? new ShardRead.Unchecked(shard, offset, granules(crcs, offset, wanted), buffer.payload(0, wanted))
+                    ? new ShardRead.Unchecked(shard, entry.shardCrc(), offset, granules(crcs, offset, wanted), buffer.payload(0, wanted))
                     : counted(entry, checked(shard, entry, crcs, offset, buffer, 0, wanted)));
         } catch (DiskIoException e) {
             if (e.kind() == DiskIoException.Kind.NOT_FOUND) {

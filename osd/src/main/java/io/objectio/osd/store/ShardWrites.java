@@ -73,7 +73,7 @@ final class ShardWrites {
                 bytes += writes.get(end++).length();
             } while (end < writes.size() && bytes + writes.get(end).length() / 2 <= share);
             List<LogEntry.Write> together = writes.subList(results.size(), end);
-            results.addAll(parts.way().logForRepair(bytes, () -> commits.commit(together)));
+            results.addAll(parts.way().logForRepair(bytes, () -> commits.commitProven(together)));
             left -= bytes;
         }
         return results;
@@ -130,8 +130,11 @@ final class ShardWrites {
     private ShardWrite openLarge(Object owner, CellCheck check, boolean background) {
         WorkPool files = background ? parts.backgroundFiles() : parts.files();
         LargeShardWrite.CellWriter writer = background ? parts.way()::writeForRepair : LargeShardWrite.CellWriter.AT_ONCE;
+        LargeShardWrite.Surroundings around = background
+                ? largeSurroundings.appendingBy(whole -> commits.commitProven(List.of(whole)).getFirst())
+                : largeSurroundings;
         CompletableFuture<ShardWrite> self = new CompletableFuture<>();
-        LargeShardWrite write = new LargeShardWrite(largeSurroundings, files, writer, check, fileNumbers.getAndIncrement(), () -> {
+        LargeShardWrite write = new LargeShardWrite(around, files, writer, check, fileNumbers.getAndIncrement(), () -> {
             parts.space().giveBack(check.head().length());
             openWrites.leave(owner, self.join());
         });

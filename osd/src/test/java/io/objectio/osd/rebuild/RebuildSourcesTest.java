@@ -207,7 +207,7 @@ class RebuildSourcesTest {
         Supplier<Payload> zeros = () -> CountedPayload.unpooled(ByteBuffer.allocateDirect(blob.shardLength()));
         cluster.intercept = request -> switch (request) {
             case OsdRequest.ReadCell read when read.shard().index() == 3 ->
-                Optional.of(CompletableFuture.completedFuture(new OsdResponse.CellData(crcs, zeros.get())));
+                Optional.of(CompletableFuture.completedFuture(new OsdResponse.CellData(blob.crcs().get(3), crcs, zeros.get())));
             case OsdRequest.ReadShards read when read.shards().contains(blob.shard(3)) ->
                 Optional.of(CompletableFuture.completedFuture(new OsdResponse.ShardsData(List.of(new OsdResponse.ShardPart.Found(0,
                         blob.shardLength(), blob.crcs().get(3), crcs, Bytes.empty())), zeros.get())));

@@ -200,6 +200,22 @@ class RebuildsTest {
         ((ShardRead.Intact) read).bytes().release();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4096, LARGE})
+    @DisplayName("R8: a sound shard that is not the committed one is replaced, once the right bytes are proven")
+    void replacesOtherBytes(int length) throws Exception {
+        Blob blob = cluster.stored(1, length, 2);
+        Blob other = cluster.blob(2, length);
+        RebuildFixture.put(cluster.nodes.get(2).store, new Blob(blob.id(), length, other.shards(), other.crcs(), blob.manifest()), 2);
+
+        assertThat(only(cluster.one(2, cluster.wanted(blob, without(0, 1, 2), cluster.at(2, 2))))).isInstanceOf(TargetResult.Failed.class);
+        assertThat(cluster.nodes.get(2).io.list(Path.of("/disk/quarantine"))).isEmpty();
+
+        assertThat(only(cluster.one(2, cluster.wanted(blob, without(2), cluster.at(2, 2))))).isInstanceOf(TargetResult.Placed.class);
+        cluster.assertHolds(2, blob, 2);
+        assertThat(cluster.nodes.get(2).io.list(Path.of("/disk/quarantine"))).hasSize(1);
+    }
+
     @Test
     void writesNothingThatHasNotTheCrcOfTheCommit() throws Exception {
         Blob blob = cluster.stored(1, 4096, 5);

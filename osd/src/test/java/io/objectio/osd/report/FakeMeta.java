@@ -81,7 +81,7 @@ public final class FakeMeta implements Rpc {
             case MetaRequest.GetCondemned(_, int limit) ->
                 done(new MetaResponse.CondemnedAre(listsOf.orElse(map.epoch().generation()), condemned.stream().limit(limit).toList()));
             case MetaRequest.CompareInventory _ when !compares -> done(new MetaResponse.Failed(MetaError.NO_QUORUM, "not now"));
-            case MetaRequest.CompareInventory(_, var after, _, var present) -> done(new MetaResponse.InventoryCompared(
+            case MetaRequest.CompareInventory(_, var after, _, var present, _) -> done(new MetaResponse.InventoryCompared(
                     after.isEmpty() ? lacking.stream().filter(shard -> !present.contains(shard)).toList() : List.of(), Optional.empty()));
             default -> done(new MetaResponse.Failed(MetaError.BAD_REQUEST, "not expected: " + request));
         };

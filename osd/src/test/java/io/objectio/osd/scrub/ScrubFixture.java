@@ -109,6 +109,11 @@ abstract class ScrubFixture {
             found.addAll(shards);
             return taken;
         }
+
+        @Override
+        public CompletableFuture<?> doubted(DiskStore store, List<ShardId> shards) {
+            throw new AssertionError("nothing is named that the disk has listed");
+        }
     }
 
     Scrubs scrubs(DiskStore store, long bytesPerSecond, Schedule... schedules) {

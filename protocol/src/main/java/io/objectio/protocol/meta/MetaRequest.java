@@ -1,5 +1,6 @@
 package io.objectio.protocol.meta;
 
+import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.AccountId;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
@@ -150,14 +151,23 @@ public sealed interface MetaRequest extends Message {
      * Part of a disk's inventory: all shards that it has behind after, up to upTo (empty: to the end). Answer: InventoryCompared.
      *
      * @param present at most {@value #MAX_SHARDS}, in order
+     * @param crcs    of those; one with another CRC than its commit's counts as missing. Empty: they are not compared
      */
-    record CompareInventory(DiskId disk, Optional<ShardId> after, Optional<ShardId> upTo, List<ShardId> present) implements MetaRequest {
+    record CompareInventory(DiskId disk, Optional<ShardId> after, Optional<ShardId> upTo, List<ShardId> present,
+            CrcList crcs) implements MetaRequest {
         public static final int MAX_SHARDS = 2000;
+
+        public CompareInventory(DiskId disk, Optional<ShardId> after, Optional<ShardId> upTo, List<ShardId> present) {
+            this(disk, after, upTo, present, CrcList.empty());
+        }
 
         public CompareInventory {
             present = List.copyOf(present);
             if (present.size() > MAX_SHARDS) {
                 throw new IllegalArgumentException(present.size() + " shards in one comparison, at most " + MAX_SHARDS);
+            }
+            if (crcs.size() != 0 && crcs.size() != present.size()) {
+                throw new IllegalArgumentException(crcs.size() + " CRCs for " + present.size() + " shards");
             }
         }
     }

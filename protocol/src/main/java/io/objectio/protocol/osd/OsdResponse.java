@@ -26,10 +26,11 @@ public sealed interface OsdResponse extends Message {
      * Bytes with the CRCs that they were written with. For a gateway the OSD has checked them, and so does the gateway. Another OSD may get them unchecked, and
      * proves them or what it makes of them.
      *
+     * @param shardCrc    of the whole shard that they are from; the reader compares it with the commit's
      * @param checkedHere the OSD is in this process, and this is the very memory that it checked: no need to do it again. Never true of what came over a wire
      */
-    record CellData(CrcList granuleCrcs, Payload data, boolean checkedHere) implements OsdResponse {
-        public CellData(CrcList granuleCrcs, Payload data) { this(granuleCrcs, data, false); }
+    record CellData(int shardCrc, CrcList granuleCrcs, Payload data, boolean checkedHere) implements OsdResponse {
+        public CellData(int shardCrc, CrcList granuleCrcs, Payload data) { this(shardCrc, granuleCrcs, data, false); }
 
         @Override
         public Payload payload() { return data; }

@@ -30,7 +30,7 @@ final class MessageTypes {
     static final int CELL_RECEIVED = 0x0201;
     static final int SHARD_DURABLE = 0x0202;
     static final int ABANDONED = 0x0203;
-    static final int CELL_DATA = 0x0204;
+    static final int CELL_DATA = 0x024c;
     static final int VERIFIED = 0x0205;
     static final int DELETED = 0x0206;
     static final int SHARD_PAGE = 0x0207;
@@ -65,7 +65,7 @@ final class MessageTypes {
     static final int LEASE_REPAIR = 0x0323;
     static final int LIST_REPAIR_BLOBS = 0x0320;
     static final int GET_REPAIR_BLOBS = 0x0321;
-    static final int COMPARE_INVENTORY = 0x033f;
+    static final int COMPARE_INVENTORY = 0x0367;
     static final int REPORT_FINDINGS = 0x0322;
 
     static final int INVITE = 0x0361;

@@ -1,5 +1,6 @@
 package io.objectio.protocol.wire;
 
+import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.AccountId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
@@ -107,9 +108,9 @@ final class MetaRequestCodec {
                 Fields.putDisk(out, disk);
                 out.i32(limit);
             }
-            case MetaRequest.CompareInventory(var disk, var after, var upTo, var present) -> {
+            case MetaRequest.CompareInventory(var disk, var after, var upTo, var present, var crcs) -> {
                 Fields.putDisk(out, disk);
-                out.optional(after, FieldWriter::shard).optional(upTo, FieldWriter::shard).list(present, FieldWriter::shard);
+                out.optional(after, FieldWriter::shard).optional(upTo, FieldWriter::shard).list(present, FieldWriter::shard).crcs(crcs);
             }
             case MetaRequest.ListSparse(var skip, var limit) -> out.i32(skip).i32(limit);
             case MetaRequest.OfRepair repair -> RepairCodecs.write(out, repair);
@@ -191,7 +192,8 @@ final class MetaRequestCodec {
                 Optional<ShardId> after = in.optional(FieldReader::shard);
                 Optional<ShardId> upTo = in.optional(FieldReader::shard);
                 List<ShardId> present = in.list(FieldReader::shard);
-                yield Optional.of(Fields.checked(() -> new MetaRequest.CompareInventory(disk, after, upTo, present)));
+                CrcList crcs = in.crcs();
+                yield Optional.of(Fields.checked(() -> new MetaRequest.CompareInventory(disk, after, upTo, present, crcs)));
             }
             case MessageTypes.LIST_SPARSE -> {
                 int skip = in.i32();

@@ -206,7 +206,7 @@ final class OsdCodecs {
         switch (response) {
             case CellReceived(),ShardDurable(),Abandoned() -> {
             }
-            case CellData(var granuleCrcs, _, _) -> out.crcs(granuleCrcs);
+            case CellData(var shardCrc, var granuleCrcs, _, _) -> out.i32(shardCrc).crcs(granuleCrcs);
             case Verified(var checks) -> out.list(checks, OsdCodecs::putCheck);
             case Deleted(var count) -> out.i32(count);
             case ShardPage(var shards, var more) -> out.list(shards, OsdCodecs::putEntry).bool(more);
@@ -242,7 +242,7 @@ final class OsdCodecs {
             case MessageTypes.CELL_RECEIVED -> Optional.of(new CellReceived());
             case MessageTypes.SHARD_DURABLE -> Optional.of(new ShardDurable());
             case MessageTypes.ABANDONED -> Optional.of(new Abandoned());
-            case MessageTypes.CELL_DATA -> Optional.of(new CellData(in.crcs(), payload));
+            case MessageTypes.CELL_DATA -> Optional.of(new CellData(in.i32(), in.crcs(), payload));
             case MessageTypes.VERIFIED -> Optional.of(new Verified(in.list(OsdCodecs::getCheck)));
             case MessageTypes.DELETED -> Optional.of(new Deleted(in.i32()));
             case MessageTypes.SHARD_PAGE -> {

@@ -86,11 +86,11 @@ class GoldenTest {
     @DisplayName("What came over a wire is for its reader to check, whatever the sender had checked")
     void doesNotCarryThatBytesWereChecked() throws Exception {
         Payload data = CountedPayload.unpooled(ByteBuffer.allocate(3));
-        OsdResponse.CellData checked = new OsdResponse.CellData(CrcList.of(7), data, true);
+        OsdResponse.CellData checked = new OsdResponse.CellData(0, CrcList.of(7), data, true);
         FieldWriter out = new FieldWriter(64);
         MessageCodec.write(out, checked);
         assertThat(MessageCodec.read(MessageCodec.type(checked), new FieldReader(out.toArray()), data).orElseThrow())
-                .isEqualTo(new OsdResponse.CellData(CrcList.of(7), data, false));
+                .isEqualTo(new OsdResponse.CellData(0, CrcList.of(7), data, false));
     }
 
     @Test

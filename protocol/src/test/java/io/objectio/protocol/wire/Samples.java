@@ -151,7 +151,7 @@ final class Samples {
                                 List.of(new RebuildBlob.Place(1, DISK, "osd1:9200")),
                                 List.of(new RebuildBlob.Place(5, DISK, "osd2:9200"))))),
                 new OsdResponse.CellReceived(), new OsdResponse.ShardDurable(),
-                new OsdResponse.Abandoned(), new OsdResponse.CellData(CrcList.of(7, 8), payload()),
+                new OsdResponse.Abandoned(), new OsdResponse.CellData(9, CrcList.of(7, 8), payload()),
                 new OsdResponse.Verified(
                         List.of(new OsdResponse.ShardCheck.Intact(SHARD, 100, 1), new OsdResponse.ShardCheck.Corrupt(SHARD, 1, 2),
                                 new OsdResponse.ShardCheck.Missing(SHARD), new OsdResponse.ShardCheck.Unreadable(SHARD, "I/O error"))),
@@ -189,7 +189,7 @@ final class Samples {
                 new MetaRequest.ListUploads(BUCKET, "p", "key", "upload", "/", 1000),
                 new MetaRequest.GetMap(Optional.of(Epoch.of(1, 5)), 10_000), new MetaRequest.GetAccounts(4, 10_000),
                 new MetaRequest.Heartbeat(new OsdId("osd1"), List.of(REPORT)), new MetaRequest.GetCondemned(DISK, 256),
-                new MetaRequest.CompareInventory(DISK, Optional.of(SHARD), Optional.empty(), List.of(SHARD)),
+                new MetaRequest.CompareInventory(DISK, Optional.of(SHARD), Optional.empty(), List.of(SHARD), CrcList.of(9)),
                 new MetaRequest.ListSparse(7, 100));
     }
 

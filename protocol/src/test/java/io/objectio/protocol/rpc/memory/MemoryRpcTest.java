@@ -61,7 +61,7 @@ class MemoryRpcTest {
         List<RpcPeer> peers = new ArrayList<>();
         serve((request, peer) -> {
             peers.add(peer);
-            return CompletableFuture.completedFuture(new OsdResponse.CellData(CrcList.of(5), request.payload()));
+            return CompletableFuture.completedFuture(new OsdResponse.CellData(0, CrcList.of(5), request.payload()));
         });
         Payload sent = payload(8);
         OsdRequest.WriteCell request = write(sent);
@@ -108,7 +108,7 @@ class MemoryRpcTest {
         CompletableFuture<Message> call = rpc.call("local:osd1", write(payload(8)), SECOND);
         time.advance(SECOND);
         assertThat(codeOf(call)).isEqualTo(RpcException.Code.DEADLINE);
-        late.complete(new OsdResponse.CellData(CrcList.empty(), payload(16)));
+        late.complete(new OsdResponse.CellData(0, CrcList.empty(), payload(16)));
         assertThat(freed).hasValue(2);
     }
 
@@ -169,7 +169,7 @@ class MemoryRpcTest {
     @Test
     void answersInternalInsteadOfAResponseThatDoesNotFitAFrame() {
         serve((_, _) -> CompletableFuture
-                .completedFuture(new OsdResponse.CellData(CrcList.empty(), payload(FrameHeader.MAX_PAYLOAD_BYTES + 1))));
+                .completedFuture(new OsdResponse.CellData(0, CrcList.empty(), payload(FrameHeader.MAX_PAYLOAD_BYTES + 1))));
         assertThat(codeOf(rpc.call("local:osd1", new OsdRequest.AbandonShard(DISK, SHARD), SECOND)))
                 .isEqualTo(RpcException.Code.INTERNAL);
         assertThat(freed).hasValue(1);

@@ -61,7 +61,7 @@ class SimulatedNetworkTest {
         network.weather(new SimulatedNetwork.Weather(0, 1000, 1, 50));
         network.serve("osd1:9200", (_, _) -> {
             handled.incrementAndGet();
-            return CompletableFuture.completedFuture(new OsdResponse.CellData(CrcList.empty(),
+            return CompletableFuture.completedFuture(new OsdResponse.CellData(0, CrcList.empty(),
                     new CountedPayload(ByteBuffer.allocateDirect(1), freed::incrementAndGet)));
         });
         CompletableFuture<Message> call = rpc.call("osd1:9200", REQUEST, SECOND);

@@ -53,7 +53,7 @@ class NettyRpcTest {
     private static RpcHandler echo(ExecutorService executor) {
         return (request, _) -> switch (request) {
             case OsdRequest.WriteCell write -> CompletableFuture
-                    .supplyAsync(() -> new OsdResponse.CellData(CrcList.of(write.data().length()), write.data()), executor);
+                    .supplyAsync(() -> new OsdResponse.CellData(0, CrcList.of(write.data().length()), write.data()), executor);
             default -> CompletableFuture.completedFuture(new OsdResponse.Deleted(1));
         };
     }
@@ -245,7 +245,7 @@ class NettyRpcTest {
 
         assertThat(codeOf(call)).isEqualTo(RpcException.Code.CONNECTION_LOST);
         assertThat(gone.poll(30, TimeUnit.SECONDS)).extracting(RpcPeer::name).isEqualTo("gw1");
-        late.complete(new OsdResponse.CellData(CrcList.empty(), cluster.payload(10, 1))); // for nobody: released by the layer
+        late.complete(new OsdResponse.CellData(0, CrcList.empty(), cluster.payload(10, 1))); // for nobody: released by the layer
     }
 
     @Test
@@ -266,7 +266,7 @@ class NettyRpcTest {
                 Duration.ofSeconds(1));
         assertThat(arrived.await(30, TimeUnit.SECONDS)).isTrue();
         assertThat(codeOf(call)).isEqualTo(RpcException.Code.DEADLINE);
-        late.complete(new OsdResponse.CellData(CrcList.empty(), cluster.payload(50_000, 1)));
+        late.complete(new OsdResponse.CellData(0, CrcList.empty(), cluster.payload(50_000, 1)));
         // the next answer on the same connection comes behind the late one
         assertThat(get(rpc.call(LoopbackCluster.address(server), new AdminRequest.ListOsds(), LONG))).isEqualTo(new OsdResponse.Deleted(1));
     }

@@ -59,7 +59,7 @@ class RawPeerTest {
             handledSignal.release();
             request.payload().release();
             return CompletableFuture.completedFuture(request instanceof OsdRequest.ReadCell read
-                    ? new OsdResponse.CellData(CrcList.empty(), cluster.payload(read.length(), (int) read.offset()))
+                    ? new OsdResponse.CellData(0, CrcList.empty(), cluster.payload(read.length(), (int) read.offset()))
                     : new OsdResponse.Deleted(1));
         };
         try {

@@ -36,7 +36,7 @@ final class RpcBenchmark {
         RpcHandler handler = (request, _) -> {
             request.payload().release();
             return CompletableFuture.completedFuture(switch (request) {
-                case OsdRequest.ReadCell read -> new OsdResponse.CellData(CrcList.of(1, 2, 3, 4), payload(read.length()));
+                case OsdRequest.ReadCell read -> new OsdResponse.CellData(0, CrcList.of(1, 2, 3, 4), payload(read.length()));
                 default -> new OsdResponse.CellReceived();
             });
         };

@@ -72,7 +72,7 @@ class PendingCallsTest {
         PendingCalls.Waiting call = calls.open(Duration.ofSeconds(1));
         time.advance(Duration.ofSeconds(1));
         calls.answer(call.requestId(),
-                new OsdResponse.CellData(CrcList.empty(), new CountedPayload(ByteBuffer.allocateDirect(8), freed::incrementAndGet)));
+                new OsdResponse.CellData(0, CrcList.empty(), new CountedPayload(ByteBuffer.allocateDirect(8), freed::incrementAndGet)));
         assertThat(freed).hasValue(1);
     }
 
