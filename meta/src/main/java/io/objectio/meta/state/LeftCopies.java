@@ -10,7 +10,9 @@ import io.objectio.common.id.ShardId;
 import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowBatch;
 import io.objectio.meta.store.RowCursor;
+import io.objectio.meta.store.Rows;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
+import io.objectio.protocol.meta.Mutation.SlotAdvanced;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,8 @@ final class LeftCopies {
 
     /** Condemns the copies that a disk still has of a slot's shards, as far as nothing names them and the shard is there without them. What is passed
      * over, and all after a recovery, is left to the search for orphans. */
-    static Place condemn(Step step, PgId id, int slot, DiskId disk, Incarnation incarnation, Optional<byte[]> behind) {
+    static Place condemn(Step step, PgId id, int slot, DiskId disk, Incarnation incarnation, Optional<byte[]> behind,
+            Optional<BlobId> upTo) {
         RowBatch rows = step.rows();
         Optional<PgRow> pg = PlacementCatalog.pg(rows, id).filter(row -> !row.slots().get(slot).names(disk));
         boolean sameLife = PlacementCatalog.disk(rows, disk).filter(row -> row.incarnation().equals(incarnation)).isPresent();
@@ -45,7 +48,8 @@ final class LeftCopies {
         boolean excepted = BlobCatalog.anyException(rows, id);
         Map<DiskId, Boolean> seenThere = new HashMap<>();
         Predicate<DiskId> there = one -> seenThere.computeIfAbsent(one, _ -> SlotMoves.there(rows, one));
-        try (RowCursor cursor = rows.cursor(Family.BLOBS, behind.map(Keys::next).orElse(all), Keys.behind(all))) {
+        byte[] end = upTo.map(blob -> Keys.next(Keys.blob(id, blob))).orElse(Keys.behind(all));
+        try (RowCursor cursor = rows.cursor(Family.BLOBS, behind.map(Keys::next).orElse(all), end)) {
             for (; cursor.valid(); cursor.next()) {
                 if (!step.hasRoom() || ++seen > MAX_ROWS_PER_STEP) {
                     return new Place(Optional.of(last), false);
@@ -63,6 +67,18 @@ final class LeftCopies {
             }
         }
         return Place.DONE;
+    }
+
+    /** The last blob that a move may have brought to its next disk: what is settled, and one advance more. Empty: any. */
+    static Optional<BlobId> reach(Rows rows, PgId pg, Slot moving) {
+        byte[] all = Keys.pg(pg);
+        byte[] from = moving.settled().map(blob -> Keys.next(Keys.blob(pg, blob))).orElse(all);
+        try (RowCursor cursor = rows.cursor(Family.BLOBS, from, Keys.behind(all))) {
+            for (int i = 1; i < SlotAdvanced.MAX_BLOBS_WALKED && cursor.valid(); i++) {
+                cursor.next();
+            }
+            return cursor.valid() ? Optional.of(KeyReader.at(cursor.key(), all.length).blob()) : Optional.empty();
+        }
     }
 
     /**

@@ -72,7 +72,7 @@ final class SlotMoves {
             CountCatalog.clearSettled(step.rows(), command.pg(), command.slot());
             put(step, pg.get(), command.slot(), new Slot(command.to(), before.previous(), Optional.empty()));
             if (before.previous().filter(disk -> there(step.rows(), disk)).isPresent()) {
-                leave(step, command.pg(), command.slot(), command.from());
+                leave(step, pg.get(), command.slot(), command.from());
             } else {
                 TaskCatalog.beginAnew(step.rows(), TaskCatalog.tidyExceptions(command.pg(), command.slot()));
             }
@@ -207,14 +207,16 @@ final class SlotMoves {
     private static void rest(Step step, PgRow pg, int slot, DiskId on, DiskId left) {
         CountCatalog.clearSettled(step.rows(), pg.id(), slot);
         put(step, pg, slot, Slot.of(on));
-        leave(step, pg.id(), slot, left);
+        leave(step, pg, slot, left);
     }
 
-    /** What a FAILED disk has is found out when it comes back. */
-    private static void leave(Step step, PgId pg, int slot, DiskId left) {
+    /** What a FAILED disk has is found out when it comes back. pg: as it was while the slot moved. */
+    private static void leave(Step step, PgRow pg, int slot, DiskId left) {
+        Slot moving = pg.slots().get(slot);
         Optional<DiskRow> disk = PlacementCatalog.disk(step.rows(), left).filter(row -> row.state() != DiskState.FAILED);
-        disk.ifPresent(row -> TaskCatalog.beginAnew(step.rows(), TaskCatalog.leftCopies(pg, slot, row.id(), row.incarnation())));
-        TaskCatalog.beginAnew(step.rows(), TaskCatalog.tidyExceptions(pg, slot));
+        disk.ifPresent(row -> TaskCatalog.beginAnew(step.rows(), TaskCatalog.leftCopies(pg.id(), slot, row.id(), row.incarnation(),
+                moving.current().equals(left) ? LeftCopies.reach(step.rows(), pg.id(), moving) : Optional.empty())));
+        TaskCatalog.beginAnew(step.rows(), TaskCatalog.tidyExceptions(pg.id(), slot));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.objectio.meta.state;
 
 import io.objectio.common.buffer.Bytes;
+import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
@@ -31,7 +32,7 @@ import java.util.Optional;
  * 2 release       : instance 16                     blobs of an object or part that nothing names any more
  * 3 clean upload  : bucket 8, key, upload id        part rows behind Complete or Abort
  * 4 drop bucket   : bucket 8                        uploads that were open when the bucket was deleted
- * 5 left copies   : PG 8, slot 1, disk 16, incarnation 8   copies on a disk that a slot left
+ * 5 left copies   : PG 8, slot 1, disk 16, incarnation 8, blob 16 or nothing   copies on a disk that a slot left, up to that blob
  * 6 tidy          : PG 8, slot 1                    exception rows that say what the slot has come to say
  * 7 forget losses :                                 losses so long ago that nobody can be late with a word of before
  * 8 forget disk   : disk 16                         marks of shards that were to be deleted on a disk that was removed
@@ -79,8 +80,9 @@ final class TaskCatalog {
 
     static byte[] dropBucket(BucketId bucket) { return Keys.start().u8(DROP_BUCKET).i64(bucket.value()).toArray(); }
 
-    static byte[] leftCopies(PgId pg, int slot, DiskId disk, Incarnation incarnation) {
-        return Keys.start().u8(LEFT_COPIES).pg(pg).u8(slot).id128(disk.high(), disk.low()).i64(incarnation.value()).toArray();
+    static byte[] leftCopies(PgId pg, int slot, DiskId disk, Incarnation incarnation, Optional<BlobId> upTo) {
+        FieldWriter out = Keys.start().u8(LEFT_COPIES).pg(pg).u8(slot).id128(disk.high(), disk.low()).i64(incarnation.value());
+        return upTo.map(out::blob).orElse(out).toArray();
     }
 
     static byte[] tidyExceptions(PgId pg, int slot) { return Keys.start().u8(TIDY).pg(pg).u8(slot).toArray(); }
@@ -142,7 +144,8 @@ final class TaskCatalog {
         int slot = in.u8();
         return kind == TIDY
                 ? LeftCopies.tidy(step, pg, slot, behind)
-                : LeftCopies.condemn(step, pg, slot, Fields.getDisk(in), Fields.getIncarnation(in), behind);
+                : LeftCopies.condemn(step, pg, slot, Fields.getDisk(in), Fields.getIncarnation(in), behind,
+                        in.remaining() == 0 ? Optional.empty() : Optional.of(in.blob()));
     }
 
     private static byte[] at(long steps, Optional<byte[]> behind) {
@@ -150,17 +153,19 @@ final class TaskCatalog {
     }
 
     /**
-     * Those to go on with together; clients' commits wait behind all their steps. So they end with the first of left copies: a lost disk leaves one for each of its
-     * groups, and each step of it writes as many rows as a command may.
+     * Those to go on with together; clients' commits wait behind all their steps. So of the tasks behind moves only the first of left copies is among them: a lost
+     * disk leaves one for each of its groups, and each step of it writes as many rows as a command may. The losses that its deletions make are forgotten meanwhile.
      */
     static List<MetaReader.PendingTask> pending(Rows rows, int limit) {
         List<MetaReader.PendingTask> tasks = new ArrayList<>();
         byte[] end = Keys.start().u8(FIRST_INDEX_KIND).toArray();
         try (RowCursor cursor = rows.cursor(Family.TASKS, Keys.all(), end)) {
-            for (; cursor.valid() && tasks.size() < limit; cursor.next()) {
+            while (cursor.valid() && tasks.size() < limit) {
                 tasks.add(new MetaReader.PendingTask(Bytes.of(cursor.key()), Bytes.of(cursor.value())));
                 if (KeyReader.at(cursor.key(), KeyReader.GROUP_BYTES).u8() == LEFT_COPIES) {
-                    break;
+                    cursor.seek(forgetLosses());
+                } else {
+                    cursor.next();
                 }
             }
         }
