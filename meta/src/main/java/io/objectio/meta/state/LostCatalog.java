@@ -26,10 +26,11 @@ import java.util.Optional;
  * among the tasks : group | 85 | PG 8, blob 16, slot 1 | disk 16 | incarnation 8  ->  number 8     the loss with that number, the last one there
  * state, lost     : number 8 | session 8                                                           losses up to this one are forgotten
  * state, lost-to  : blob 16                                                                        no loss was of a greater blob
+ * state, lost-on/DISK : number 8                                                                   its last loss
  * </pre>
  *
  * <p>Each command that loses something has the next number, and a reader of the state is told the last. Of the losses the last thousand to two
- * thousand commands are kept. Who had not seen all of those that are forgotten is not believed at all; a blob of a session that was opened later
+ * thousand commands are kept. Who had not seen all of those that are forgotten is not believed of a disk that has lost anything since; a blob of a session that was opened later
  * cannot have been among them, which is what saves the stragglers of new blobs.
  */
 final class LostCatalog {
@@ -58,18 +59,23 @@ final class LostCatalog {
         return number;
     }
 
-    /** Something was lost that nobody can list, as no row named it: who looked at a disk before this is not believed any more. */
-    static void lostUnseen(Step step) {
-        forgetUpTo(step, next(step));
+    /** Something was lost that nobody can list, as no row named it: who looked at the disk before this is not believed any more. */
+    static void lostUnseen(Step step, DiskId disk) {
+        long number = next(step);
+        step.rows().put(Family.STATE, lastOf(disk), RowFields.ofLong(number));
+        forgetUpTo(step, number);
     }
+
+    private static byte[] lastOf(DiskId disk) { return Keys.utf8("lost-on/" + disk); }
 
     private static void forgetUpTo(Step step, long number) {
         step.rows().put(Family.STATE, FORGOTTEN, RowFields.writer().i64(number).i64(SessionCatalog.last(step).value()).toArray());
         TaskCatalog.beginAnew(step.rows(), TaskCatalog.forgetLosses());
     }
 
-    /** A row for each, and one for all of them. */
+    /** A row for each, and two for all of them. */
     static void mark(RowBatch rows, List<ShardId> shards, DiskId disk, Incarnation incarnation, long number) {
+        rows.put(Family.STATE, lastOf(disk), RowFields.ofLong(number));
         shards.forEach(shard -> rows.put(Family.TASKS, key(shard, disk, incarnation), RowFields.ofLong(number)));
         shards.stream().map(ShardId::blob).max(Comparator.naturalOrder())
                 .filter(last -> greatest(rows).filter(blob -> last.compareTo(blob) <= 0).isEmpty())
@@ -84,7 +90,8 @@ final class LostCatalog {
     static boolean lostSince(Rows rows, ShardId shard, DiskId disk, Incarnation incarnation, long seen) {
         Forgotten forgotten = forgotten(rows);
         boolean mayBeForgotten = seen < forgotten.number()
-                && (seen != ShardPlaced.WITH_ITS_BLOB || shard.blob().session().compareTo(forgotten.session()) <= 0);
+                && (seen != ShardPlaced.WITH_ITS_BLOB || shard.blob().session().compareTo(forgotten.session()) <= 0)
+                && rows.get(Family.STATE, lastOf(disk)).filter(number -> RowFields.toLong(number) > seen).isPresent();
         return mayBeForgotten || (seen < last(rows)
                 && rows.get(Family.TASKS, key(shard, disk, incarnation)).filter(number -> RowFields.toLong(number) > seen).isPresent());
     }

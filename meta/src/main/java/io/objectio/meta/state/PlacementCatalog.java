@@ -148,7 +148,7 @@ final class PlacementCatalog {
         }
         MountMarks.takenIn(step.rows(), command.disk(), command.incarnation(), command.mount());
         if (copy.isPresent()) {
-            LostCatalog.lostUnseen(step);
+            LostCatalog.lostUnseen(step, command.disk());
             SessionCatalog.endGateways(step);
         }
         return done(step, row.state() == DiskState.FAILED && putDisk(step,

@@ -157,7 +157,6 @@ class LostShardsTest {
         assertThat(known).isBetween((int) LostCatalog.KEPT,
                 2 * (int) LostCatalog.KEPT);
         placed(disk(6), seen);
-        placed(disk(6), 1);
         assertThat(exceptions()).as("whoever looked before what is forgotten").containsExactly(MISSING);
         driver.renewSession();
         BlobId young = driver.nextBlob();
@@ -166,6 +165,19 @@ class LostShardsTest {
         assertThat(driver.reading(MetaReader::counts).missing()).as("the straggler of a blob younger than that").containsExactly(1L, 1L,
                 0L);
         placed(disk(6), driver.reading(MetaReader::lossesSeen));
+        assertThat(exceptions()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("R23: a slow rebuild is believed however much other disks have lost or deleted meanwhile")
+    void forgottenLossesOfOtherDisksDoNotCount() {
+        putWithoutTheLast();
+        lost(disk(6));
+        long seen = driver.reading(MetaReader::lossesSeen);
+        for (int i = 0; i < 3 * LostCatalog.KEPT; i++) {
+            driver.submitWithout(new Mutation.ShardsLost(disk(1), LIFE, List.of(new ShardId(PG, driver.nextBlob(), 0))));
+        }
+        placed(disk(6), seen);
         assertThat(exceptions()).isEmpty();
     }
 
