@@ -20,10 +20,15 @@ import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.meta.RepairTask.CheckedBlob;
+import io.objectio.protocol.rpc.Message;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +81,18 @@ class RepairOrdersTest {
                 .extracting(task -> ((RepairTask.Check) task).blobs()).containsExactly(first.blobs());
         assertThat(pass()).isEqualTo(new AdminResponse.RepairPass(1, "bucket photos", 0, 1, 0, false));
         assertThat(status().reason()).startsWith("a pass reads");
+    }
+
+    @Test
+    @DisplayName("S31: of passes that are started at once each is started once, under its own number")
+    void ordersAtOnceAreEachDoneOnce() throws Exception {
+        store.putObject(store.createBucket(1, "photos"), "a", 2);
+        Callable<Message> start = () -> store.ask(new AdminRequest.StartRepair(new RepairScope.OfBucket("photos")));
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(threads.invokeAll(Collections.nCopies(4, start))).extracting(Future::resultNow).doesNotHaveDuplicates()
+                    .hasOnlyElementsOfType(AdminResponse.RepairStarted.class);
+        }
+        assertThat(status().passes()).hasSize(4);
     }
 
     @Test

@@ -62,7 +62,7 @@ public sealed interface Command {
      */
     record ContinueTask(Bytes task, Bytes cursor) implements LeaderCommand {}
 
-    /** What operators say of repair, and how far their passes are. Does nothing unless the state has the version before this one. */
+    /** What operators say of repair, and how far their passes are. Refused STALE unless the state has the version before this one. */
     record SetRepair(RepairSettings settings) implements LeaderCommand {}
 
     /** What workers found of damaged shards that nobody can make again: those that are, and those that are so no more. May be repeated. */

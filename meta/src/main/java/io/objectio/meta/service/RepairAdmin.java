@@ -112,12 +112,11 @@ final class RepairAdmin {
         if (bytesPerSecond < 0) {
             return new MetaResponse.Failed(MetaError.BAD_REQUEST, "a limit of " + bytesPerSecond + " bytes/s");
         }
-        Optional<Message> refused = change(settings -> Optional.of(switch (action) {
+        return change(settings -> Optional.of(switch (action) {
             case PAUSE -> settings.withPaused(true);
             case RESUME -> settings.withPaused(false);
             case THROTTLE -> settings.withLimit(bytesPerSecond);
-        }));
-        return refused.orElseGet(() -> reads.view(this::status).join());
+        }), _ -> reads.view(this::status).join());
     }
 
     private Message start(RepairScope scope) {
@@ -126,15 +125,14 @@ final class RepairAdmin {
             return unknown.get();
         }
         String text = RepairPasses.text(scope);
-        Optional<Message> refused = change(settings -> {
+        return change(settings -> {
             if (settings.passes().size() >= RepairSettings.MAX_PASSES) {
                 return Optional.empty();
             }
             List<RepairSettings.Pass> passes = new ArrayList<>(settings.passes());
             passes.add(new RepairSettings.Pass(settings.lastPass() + 1, text, "", 0, 0));
             return Optional.of(settings.withPasses(settings.lastPass() + 1, passes));
-        });
-        return refused.orElseGet(() -> new AdminResponse.RepairStarted(reads.view(MetaReader::repairSettings).join().lastPass(), text));
+        }, settings -> new AdminResponse.RepairStarted(settings.lastPass(), text));
     }
 
     private Optional<Message> unknown(MetaReader reader, RepairScope scope) {
@@ -152,22 +150,22 @@ final class RepairAdmin {
         };
     }
 
-    /** Changes the row of the state; empty when it is done, else why not. Somebody else's change in between is looked at anew. */
-    private Optional<Message> change(Function<RepairSettings, Optional<RepairSettings>> change) {
+    /** Changes the row of the state, once, and answers by what it wrote. Somebody else's change in between is looked at anew. */
+    private Message change(Function<RepairSettings, Optional<RepairSettings>> change, Function<RepairSettings, Message> done) {
         for (int attempt = 0; attempt < TRIES; attempt++) {
             Optional<RepairSettings> wanted = change.apply(reads.view(MetaReader::repairSettings).join());
             if (wanted.isEmpty()) {
-                return Optional.of(new MetaResponse.Failed(MetaError.BUSY,
-                        RepairSettings.MAX_PASSES + " repair passes are under way; wait for one to end"));
+                return new MetaResponse.Failed(MetaError.BUSY,
+                        RepairSettings.MAX_PASSES + " repair passes are under way; wait for one to end");
             }
-            if (metaLog.submit(new Command.SetRepair(wanted.get())).join() instanceof MutationAnswer.Refused(var error, var message)) {
-                return Optional.of(new MetaResponse.Failed(error, message));
+            if (!(metaLog.submit(new Command.SetRepair(wanted.get())).join() instanceof MutationAnswer.Refused(var error, var message))) {
+                return done.apply(wanted.get());
             }
-            if (reads.view(MetaReader::repairSettings).join().equals(wanted.get())) {
-                return Optional.empty();
+            if (error != MetaError.STALE) {
+                return new MetaResponse.Failed(error, message);
             }
         }
-        return Optional.of(new MetaResponse.Failed(MetaError.BUSY, "the settings of repair are being changed by others; try again"));
+        return new MetaResponse.Failed(MetaError.BUSY, "the settings of repair are being changed by others; try again");
     }
 
     // ---- one object

@@ -10,6 +10,7 @@ import io.objectio.meta.command.RepairSettingsCodec;
 import io.objectio.meta.store.Family;
 import io.objectio.meta.store.RowCursor;
 import io.objectio.meta.store.Rows;
+import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse.BlobRow;
 import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.meta.MetaResponse.RepairBlobs;
@@ -37,11 +38,12 @@ final class RepairCatalog {
     RepairCatalog(Rows rows) { this.rows = rows; }
 
     static MutationAnswer set(Step step, SetRepair command) {
-        if (settings(step.rows()).version() + 1 == command.settings().version()) {
-            var out = RowFields.writer();
-            RepairSettingsCodec.put(out, command.settings());
-            step.rows().put(Family.STATE, SETTINGS, out.toArray());
+        if (settings(step.rows()).version() + 1 != command.settings().version()) {
+            return new MutationAnswer.Refused(MetaError.STALE, "the settings of repair were changed meanwhile");
         }
+        var out = RowFields.writer();
+        RepairSettingsCodec.put(out, command.settings());
+        step.rows().put(Family.STATE, SETTINGS, out.toArray());
         return new MutationAnswer.Done();
     }
 
