@@ -55,6 +55,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Six disks of one OSD, one object on all of them: what the orders of an operator mean for it, and what the OSD is told. */
 @Timeout(60)
@@ -324,10 +326,13 @@ class DiskAdministrationTest {
         assertThat(map().disks()).filteredOn(disk -> disk.state() == DiskState.FAILED).hasSize(2);
     }
 
-    @Test
-    @DisplayName("S13: what cannot be read while its disks are away is not given up without a word")
-    void refusesToMakeAnOutageLast() throws Exception {
-        register(List.of());
+    @ParameterizedTest
+    @EnumSource(value = DiskState.class, names = {"AWAY", "FAILED"})
+    @DisplayName("S13: what cannot be read while its disks are out, which may come back, is not given up without a word")
+    void refusesToMakeAnOutageLast(DiskState state) throws Exception {
+        for (int i = 0; i < 3; i++) {
+            fixture.submit(meta, SessionId.NONE, 0, new Mutation.DiskChanged(new DiskId(1, i), LIFE, state, "a cable"));
+        }
         assertThat(fail("disk0", false, false).done()).isTrue();
         assertThat(fail("disk1", false, false).done()).isTrue();
         assertThat(fail("disk2", false, false).refusal()).contains("1 objects would be left with fewer shards");

@@ -40,20 +40,32 @@ final class DiskFailCommand implements Callable<Integer> {
         if (of == null) {
             throw new IllegalStateException("picocli lets no command run without its parameters");
         }
-        DiskFailPlan plan = ask(of, true);
+        DiskFailPlan plan = ask(of, disk, true);
         if (danger.dryRun && plan.refusal().isEmpty()) {
             return session.show(new DiskFailView(plan));
         }
         session.announce(new DiskFailView(plan));
         refuse(plan);
         danger.confirm(session.around(), List.of(DiskNames.lastPart(plan.disk().path()), plan.disk().path(), disk));
-        DiskFailPlan done = ask(of, false);
+        // While the question stood, another disk may have come to the path, or others may have been lost.
+        String id = plan.disk().id().toString();
+        if (!danger.yes) {
+            refuseIfWorse(plan, ask(of, id, true));
+        }
+        DiskFailPlan done = ask(of, id, false);
         refuse(done);
         return session.show(new DiskFailView(done));
     }
 
-    private DiskFailPlan ask(OsdId of, boolean dryRun) throws CliFailure {
-        return session.ask(meta -> meta.ask(new AdminRequest.FailDisk(of, disk, dryRun, acceptDataLoss), DiskFailPlan.class));
+    private void refuseIfWorse(DiskFailPlan confirmed, DiskFailPlan now) throws CliFailure {
+        if (now.lostAfter() > confirmed.lostAfter() || now.groupsReadOnly() > confirmed.groupsReadOnly()) {
+            session.announce(new DiskFailView(now));
+            throw new CliFailure(ErrorCode.NOT_CONFIRMED, "the plan has become worse since it was shown: nothing was changed");
+        }
+    }
+
+    private DiskFailPlan ask(OsdId of, String name, boolean dryRun) throws CliFailure {
+        return session.ask(meta -> meta.ask(new AdminRequest.FailDisk(of, name, dryRun, acceptDataLoss), DiskFailPlan.class));
     }
 
     private static void refuse(DiskFailPlan plan) throws CliFailure {

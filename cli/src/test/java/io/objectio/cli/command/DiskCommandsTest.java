@@ -33,7 +33,8 @@ class DiskCommandsTest {
 
     private void answers(boolean acceptLoss, DiskFailPlan dry, DiskFailPlan deed) {
         console.store.answer(new AdminRequest.FailDisk(OSD, "/dev/vdc", true, acceptLoss), dry)
-                .answer(new AdminRequest.FailDisk(OSD, "/dev/vdc", false, acceptLoss), deed);
+                .answer(new AdminRequest.FailDisk(OSD, DISK.id().toString(), true, acceptLoss), dry)
+                .answer(new AdminRequest.FailDisk(OSD, DISK.id().toString(), false, acceptLoss), deed);
     }
 
     @Test
@@ -72,7 +73,7 @@ class DiskCommandsTest {
         assertThat(console.ask("osd", "disk-fail", "osd1", "/dev/vdc")).isEqualTo(4);
         assertThat(console.err).contains("DISK FAIL: plan").contains("Type vdc to go on: ")
                 .contains("'vdb' is not vdc: nothing was changed  [OIO-1012]");
-        assertThat(console.store.requests).doesNotContain(new AdminRequest.FailDisk(OSD, "/dev/vdc", false, false));
+        assertThat(console.store.requests).doesNotContain(new AdminRequest.FailDisk(OSD, DISK.id().toString(), false, false));
         assertThat(console.ask("osd", "disk-fail", "osd1", "/dev/vdc")).as("end of input").isEqualTo(4);
 
         console.typed.add("vdc");
@@ -82,6 +83,20 @@ class DiskCommandsTest {
                 /dev/vdc of osd1 is FAILED; 12,545 objects have lost a shard.
                 What it held is rebuilt as far as other disks can take it. See: objectio-cli repair status --watch
                 """);
+    }
+
+    @Test
+    @DisplayName("S13: a plan that has become worse while the question stood is not carried out")
+    void whatWasConfirmedIsWhatIsDone() {
+        answers(false, plan("", false), plan("", true));
+        console.store.answer(new AdminRequest.FailDisk(OSD, DISK.id().toString(), true, false),
+                new DiskFailPlan(DISK, List.of(0L, 5L, 0L), 0, List.of(0L, 0L, 5L), 0, 64, 64, 64, "", false));
+        console.terminal = true;
+        console.typed.add("vdc");
+
+        assertThat(console.ask("osd", "disk-fail", "osd1", "/dev/vdc")).isEqualTo(4);
+        assertThat(console.err).contains("64 take no writes", "has become worse");
+        assertThat(console.store.requests).doesNotContain(new AdminRequest.FailDisk(OSD, DISK.id().toString(), false, false));
     }
 
     @Test
@@ -106,7 +121,7 @@ class DiskCommandsTest {
                     .contains("7 objects would be lost  [OIO-2003]");
             assertThat(console.out).isEmpty();
         }
-        assertThat(console.store.requests).doesNotContain(new AdminRequest.FailDisk(OSD, "/dev/vdc", false, false));
+        assertThat(console.store.requests).doesNotContain(new AdminRequest.FailDisk(OSD, DISK.id().toString(), false, false));
         assertThat(console.ask("osd", "disk-fail", "osd1", "/dev/vdc", "--yes", "--accept-data-loss")).isZero();
     }
 

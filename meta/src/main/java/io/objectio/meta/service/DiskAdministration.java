@@ -121,9 +121,10 @@ final class DiskAdministration {
         List<Finding> findings = desk.openFindings(reader);
         Counts before = reader.health(map, findings);
         Counts after = reader.health(without, findings);
-        // What is unreadable only while disks are away would stay so.
+        // What is unreadable only while disks are out would stay so.
+        ClusterMap back = allBack(reader, map);
         long lost = Math.max(after.lost() - before.lost(),
-                reader.health(allBack(without), findings).lost() - reader.health(allBack(map), findings).lost());
+                reader.health(without(back, disk), findings).lost() - reader.health(back, findings).lost());
         String refusal = lost > 0 && !request.acceptDataLoss()
                 ? String.format(Locale.ROOT, "%,d objects would be left with fewer shards than it takes to read them: wait until repair"
                         + " has made the missing ones anew, or bring back disks that are away", lost)
@@ -141,12 +142,14 @@ final class DiskAdministration {
         return map.withDisks(disk -> disk.id().equals(gone.id()) ? disk.withState(DiskState.FAILED) : disk);
     }
 
-    /** The map as it would be if all that is AWAY or DOWN came back. */
-    private static ClusterMap allBack(ClusterMap map) {
+    /** The map as it would be if all came back that may: what is AWAY or DOWN, and FAILED without being given up. */
+    private static ClusterMap allBack(MetaReader reader, ClusterMap map) {
         return new ClusterMap(map.cluster(), map.epoch(),
                 map.osds().stream().map(osd -> new OsdRow(osd.id(), osd.address(), OsdState.UP)).toList(), map.disks(), map.pgs(),
                 map.full())
-                .withDisks(disk -> disk.state() == DiskState.AWAY ? disk.withState(DiskState.HEALTHY) : disk);
+                .withDisks(disk -> disk.state() == DiskState.AWAY || (disk.state() == DiskState.FAILED && !reader.failedByOperator(disk))
+                        ? disk.withState(DiskState.HEALTHY)
+                        : disk);
     }
 
     // ---- disk-init
