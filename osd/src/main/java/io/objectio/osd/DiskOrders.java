@@ -62,6 +62,7 @@ final class DiskOrders implements DiskControl, AutoCloseable {
     private final List<Path> configured;
     /** Faults that are armed, by disk; touched by the thread alone. */
     private final Map<DiskId, Fault> faults = new HashMap<>();
+    private long armings;
 
     DiskOrders(OsdId osd, ClusterId cluster, OsdDisks disks, DiskAdmission admission, OsdNode.Orders orders, Silence silence,
             Scheduler scheduler) {
@@ -89,7 +90,7 @@ final class DiskOrders implements DiskControl, AutoCloseable {
     }
 
     /** A disk that behaves as broken until the time is over; the path of one that vanished is held as long. */
-    private record Fault(DiskSlot slot, DiskFault kind, Scheduler.Cancellable end) {}
+    private record Fault(DiskSlot slot, DiskFault kind, long number, Scheduler.Cancellable end) {}
 
     @Override
     public CompletableFuture<OsdResponse> fault(OsdRequest.ArmFault order) {
@@ -128,9 +129,10 @@ final class DiskOrders implements DiskControl, AutoCloseable {
         if (armed.isEmpty() && !begin(slot.get(), order.fault(), switches.get())) {
             return busy(slot.get().path());
         }
+        long number = ++armings;
         Scheduler.Cancellable end = scheduler.schedule(Duration.ofMillis(order.millis()),
-                () -> thread.execute(() -> disarm(order.disk(), disks::openHeldBeside)));
-        faults.put(order.disk(), new Fault(slot.get(), order.fault(), end));
+                () -> thread.execute(() -> timeIsOver(order.disk(), number)));
+        faults.put(order.disk(), new Fault(slot.get(), order.fault(), number, end));
         return new DiskControlled(order.disk(), true, "behaves as broken: " + order.fault());
     }
 
@@ -145,6 +147,14 @@ final class DiskOrders implements DiskControl, AutoCloseable {
         }
         disks.close(slot, kind == DiskFault.DEAD ? DiskState.FAILED : DiskState.AWAY, DiskReports.BY_ORDER + DiskReport.BY_TEST);
         return true;
+    }
+
+    /** It may have waited behind an order that gave the fault another end. */
+    private void timeIsOver(DiskId disk, long number) {
+        Fault fault = faults.get(disk);
+        if (fault != null && fault.number() == number) {
+            disarm(disk, disks::openHeldBeside);
+        }
     }
 
     private void disarm(DiskId disk, Consumer<DiskSlot> open) {

@@ -12,10 +12,12 @@ import io.objectio.protocol.osd.OsdRequest.DiskFault;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.DiskControlled;
 import io.objectio.protocol.rpc.RpcPeer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
@@ -54,6 +56,27 @@ class FaultSwitchesTest extends OsdNodeFixture {
             assertThat(state(node, 1)).isEqualTo(DiskState.HEALTHY);
             passUntil(() -> state(node, 0) == DiskState.HEALTHY);
             assertThat(node.disks().getFirst().identity().orElseThrow().disk()).isEqualTo(first);
+        }
+    }
+
+    @Test
+    @DisplayName("S78: the end of the first time, which came while the second order waited, does not end the second")
+    void aLateTimerEndsNoOtherDrill() throws Exception {
+        RpcPeer peer = new RpcPeer(RpcPeer.Role.META, "meta1", 1);
+        Files.createDirectories(disk("c"));
+        try (OsdNode node = startWithSwitches()) {
+            assertThat(fault(node, first, DiskFault.SLOW, 100)).matches(DiskControlled::done);
+            files.switchOn(disk("c"), DiskFault.HANG);
+            var before = node.handler()
+                    .handle(new OsdRequest.ControlDisk(OsdRequest.NO_DISK, disk("c").toString(), OsdRequest.DiskAction.INIT,
+                            Incarnation.of(1, 2), false, true), peer)
+                    .toCompletableFuture();
+            var again = node.handler().handle(new OsdRequest.ArmFault(first, DiskFault.SLOW, 3_600_000), peer).toCompletableFuture();
+            time.advance(Duration.ofMillis(100));
+            files.switchOff(disk("c"));
+            CompletableFuture.allOf(before, again).join();
+
+            assertThat(fault(node, first, DiskFault.EIO, 1).message()).contains("behaves as SLOW already");
         }
     }
 
