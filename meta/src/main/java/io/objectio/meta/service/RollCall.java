@@ -10,7 +10,6 @@ import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse.Glanced;
 import io.objectio.protocol.osd.OsdResponse.WrongBlobs;
 import io.objectio.protocol.rpc.Rpc;
-import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,14 +37,9 @@ record RollCall(Set<OsdId> silent, List<WrongBlobs> wrong) {
                 answers.values().stream().flatMap(answer -> answer.join().stream()).flatMap(answer -> answer.wrong().stream()).toList());
     }
 
-    /** An OSD of an older build does not know the question, and is there all the same. */
     private static CompletableFuture<Optional<Glanced>> call(OsdRow osd, Rpc rpc) {
-        return rpc.call(osd.address(), new OsdRequest.Glance(), DEADLINE).handle((answer, failure) -> {
-            if (RpcException.causeOf(failure) instanceof RpcException refusal && refusal.code() == RpcException.Code.UNSUPPORTED) {
-                return Optional.of(new Glanced(osd.id(), List.of()));
-            }
-            return answer instanceof Glanced one && one.osd().equals(osd.id()) ? Optional.of(one) : Optional.empty();
-        });
+        return rpc.call(osd.address(), new OsdRequest.Glance(), DEADLINE)
+                .handle((answer, _) -> answer instanceof Glanced one && one.osd().equals(osd.id()) ? Optional.of(one) : Optional.empty());
     }
 
     /** The disk as it will be once its OSD is DOWN, if that is silent. */
