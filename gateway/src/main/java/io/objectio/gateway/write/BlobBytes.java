@@ -3,9 +3,11 @@ package io.objectio.gateway.write;
 import io.objectio.codec.ErasureCodec;
 import io.objectio.codec.layout.StripeLayout;
 import io.objectio.common.buffer.Bytes;
+import io.objectio.common.checksum.Crc;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.checksum.CrcSum;
 import io.objectio.common.id.BlobId;
+import io.objectio.common.id.ShardId;
 import io.objectio.gateway.stripe.Stripe;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +48,7 @@ public final class BlobBytes {
     /**
      * Takes the CRCs of a stripe whose plain bytes are there, and makes its parity; stripes come in order. The bytes are read once for all CRCs: those of
      * granules, which are sent with them, give those of shards and blob. Those of data are taken before the codec runs: should it damage a cell, its OSD
-     * refuses the shard.
+     * refuses the shard, and the write fails.
      */
     public void encode(BlobId blob, Stripe stripe, int number) {
         int plain = (int) layout.dataLength(number);
@@ -92,6 +94,12 @@ public final class BlobBytes {
             throw new IllegalStateException("stripe " + number + " was released before its last cell was sent");
         }
         return stripe;
+    }
+
+    /** Has a cell that is still in hand other CRCs than it was sent with? */
+    boolean hasChanged(int number, ShardId shard, CrcList sent) {
+        Stripe stripe = inHand[number];
+        return stripe != null && !sent.equals(CrcList.of(Crc.granules(shard, layout.cellOffset(number), stripe.cell(shard.index()))));
     }
 
     void release(int number) {

@@ -186,6 +186,8 @@ final class BlobWriteMachine {
                 lose(shard, "last cell taken in without a word on durability", false, out);
             case CellOutcome.Received() -> shard.acknowledge(cell);
             case CellOutcome.Refused(var reason, var message) -> refused(shard, cell, reason, message, now, out);
+            case CellOutcome.Spoilt() when status == Status.OPEN -> fail("bytes changed in the memory of this gateway", out);
+            case CellOutcome.Spoilt() -> lose(shard, "its bytes changed in the memory of this gateway", false, out);
             case CellOutcome.Lost(var code, var message) -> unanswered(shard, cell, code, message, now, out);
         }
         if (status == Status.OPEN) {

@@ -15,6 +15,9 @@ public sealed interface CellOutcome {
 
     record Refused(OsdResponse.Reason reason, String message) implements CellOutcome {}
 
+    /** Refused for its CRCs, and the bytes here do not have them any more: the parity may have been made of what they are now. */
+    record Spoilt() implements CellOutcome {}
+
     /** No answer; the code says whether it may have arrived all the same. */
     record Lost(RpcException.Code code, String message) implements CellOutcome {}
 

@@ -13,6 +13,7 @@ import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.WrittenBlob;
 import io.objectio.protocol.osd.OsdRequest;
+import io.objectio.protocol.osd.OsdResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -201,9 +202,19 @@ public final class WriteDriver {
             CellOutcome outcome = CellOutcome.of(answer, failure);
             post(() -> {
                 submitGivenUp(giveUps.ended(send.shard().blob()));
-                return machine.answered(send.shard(), send.cell(), send.sending(), outcome, now());
+                return machine.answered(send.shard(), send.cell(), send.sending(),
+                        isSpoilt(blob, send.cell(), request, outcome) ? new CellOutcome.Spoilt() : outcome, now());
             });
         });
+    }
+
+    private static boolean isSpoilt(BlobBytes blob, int stripe, OsdRequest.WriteCell sent, CellOutcome outcome) {
+        boolean spoilt = outcome instanceof CellOutcome.Refused(var reason, _) && reason == OsdResponse.Reason.WRONG_CRC
+                && blob.hasChanged(stripe, sent.shard(), sent.granuleCrcs());
+        if (spoilt) {
+            log.error("bytes changed in memory after their CRCs were taken: test the memory of this machine shard={}", sent.shard());
+        }
+        return spoilt;
     }
 
     private void submitGivenUp(List<Mutation.BlobRef> blobs) {

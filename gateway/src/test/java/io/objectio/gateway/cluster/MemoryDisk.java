@@ -59,6 +59,7 @@ public final class MemoryDisk {
     private int busyReads;
     private boolean checkOnRead = true;
     private boolean forgeCrcs;
+    private boolean spoilsSender;
 
     public NavigableMap<ShardId, Stored> stored() { return stored; }
 
@@ -77,6 +78,9 @@ public final class MemoryDisk {
         stored.computeIfPresent(shard, (_, was) -> new Stored(was.bytes, Crc.granules(shard, 0, ByteBuffer.wrap(was.bytes)),
                 Crc.of(ByteBuffer.wrap(was.bytes)), was.manifest));
     }
+
+    /** A bit of the next cell flips in the memory of its sender. */
+    public void spoilSender() { spoilsSender = true; }
 
     public int openShards() { return open.size(); }
 
@@ -135,6 +139,10 @@ public final class MemoryDisk {
             return refused(reason, "as the test says");
         }
         ByteBuffer data = cell.data().bytes();
+        if (spoilsSender) {
+            spoilsSender = false;
+            data.put(data.position(), (byte) (data.get(data.position()) ^ 1));
+        }
         byte[] bytes = new byte[data.remaining()];
         data.get(bytes);
         if (!cell.granuleCrcs().equals(CrcList.of(Crc.granules(cell.shard(), cell.offset(), ByteBuffer.wrap(bytes))))) {

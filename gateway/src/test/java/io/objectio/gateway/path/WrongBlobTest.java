@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.gateway.read.ReadUnavailableException;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.meta.Mutation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -50,6 +51,21 @@ class WrongBlobTest {
             assertThat(path.get(found, 0, 99)).isEqualTo(Arrays.copyOf(bytes, 100));
             assertThat(path.get(found, 0, bytes.length - 1)).isEqualTo(bytes);
             assertThat(path.findings.corruptCount()).isPositive();
+        }
+    }
+
+    @Test
+    @DisplayName("S61: bytes that change in the gateway fail their PUT, as the parity may be made of them, and no disk is blamed")
+    void whatIsSpoiltInMemoryIsNotCommitted() throws Exception {
+        try (DataPath path = new DataPath(6, 1, DataPath.SMALL_CELLS)) {
+            byte[] bytes = DataPath.bytes(200_000, 1);
+            path.disk(1).spoilSender();
+
+            assertThatThrownBy(() -> path.put(bytes)).hasMessageContaining("changed in the memory of this gateway");
+
+            assertThat(path.meta.submitted()).noneMatch(Mutation.CommitObject.class::isInstance);
+            path.put(bytes);
+            assertThat(path.lastBody().blobs().getFirst().durable()).hasSize(6);
         }
     }
 }
