@@ -22,6 +22,7 @@ import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,10 +48,11 @@ final class Verifier {
     private static final int INVENTORY_PAGE = 2_000;
     private static final int MAX_PROBLEMS = 100;
     private static final String ROWS = "r:";
+    private static final String WAITED = "+";
 
     private final FreshReads reads;
     /** For what takes long: clients' lookups do not wait behind it. */
-    private final FreshReads walks;
+    private final LongStep<MetaReader.RowsChecked> rowSteps;
     private final StateCache cache;
     private final RepairDesk desk;
     private final DivergedMembers diverged;
@@ -59,7 +61,7 @@ final class Verifier {
 
     Verifier(FreshReads reads, FreshReads walks, StateCache cache, RepairDesk desk, DivergedMembers diverged, Rpc rpc) {
         this.reads = reads;
-        this.walks = walks;
+        this.rowSteps = new LongStep<>(place -> walks.view(reader -> reader.checkRows(cache.map(reader), place)), Duration.ofSeconds(30));
         this.cache = cache;
         this.desk = desk;
         this.diverged = diverged;
@@ -243,12 +245,14 @@ final class Verifier {
     }
 
     /** What operators are told of missing shards is counted as rows change; here it is compared with the rows, and the rows with each other. */
-    private Message rowsPage(String place) {
-        MetaReader.RowsChecked checked;
-        // The last step may outlast its caller, who asks again: repair keeps the other threads.
-        synchronized (this) {
-            checked = walks.view(reader -> reader.checkRows(cache.map(reader), place)).join();
+    private Message rowsPage(String cursor) {
+        // A mark for each call that has waited in vain, as a cursor that stands still is an error to the CLI.
+        String place = cursor.replace(WAITED, "");
+        Optional<MetaReader.RowsChecked> step = rowSteps.at(place);
+        if (step.isEmpty()) {
+            return new AdminResponse.VerifiedPage(ROWS + cursor + WAITED, false, 0, 0, 0, 0, 0, 0, 0, 0, List.of());
         }
+        MetaReader.RowsChecked checked = step.get();
         List<String> problems = new ArrayList<>(checked.next().isEmpty() ? diverged.find() : List.of());
         problems.addAll(checked.problems());
         problems.forEach(problem -> log.error("verification: {}", problem));
