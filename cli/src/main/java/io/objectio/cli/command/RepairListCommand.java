@@ -42,7 +42,8 @@ final class RepairListCommand extends ReadCommand {
 
     /** They come last in the list. */
     private static boolean anyUnrepairable(MetaLink meta) throws CliFailure {
-        return !meta.ask(new AdminRequest.ListRepairs(Optional.of(AdminResponse.RepairState.UNREPAIRABLE), "", 1),
-                AdminResponse.RepairsAre.class).repairs().isEmpty();
+        AdminResponse.RepairsAre first = meta.ask(new AdminRequest.ListRepairs(Optional.of(AdminResponse.RepairState.UNREPAIRABLE), "", 1),
+                AdminResponse.RepairsAre.class);
+        return !first.repairs().isEmpty() || !first.after().isEmpty();
     }
 }

@@ -193,7 +193,7 @@ final class DiskAdministration {
         if (!force) {
             return "";
         }
-        long standIns = counts.lost() == 0 ? 0 : reader.standIns(disk.id());
+        long standIns = counts.lost() == 0 ? 0 : map.pgs().stream().mapToLong(pg -> reader.standIns(pg.id(), disk.id())).sum();
         return counts.lost() == 0 || waiting + standIns == 0
                 ? UnnamedShards.mayBeOn(reader, map, disk).orElse("")
                 : String.format(Locale.ROOT,

@@ -33,6 +33,8 @@ import java.util.stream.IntStream;
 final class RepairList {
     /** A page's objects are looked up by name, with a call for each of up to three shards. */
     private static final int MAX_PAGE = 100;
+    /** Of blobs, looked through for one answer: a group has millions, and clients' look-ups wait for these threads. */
+    private static final int MAX_READS = 32;
 
     private final FreshReads reads;
     private final StateCache cache;
@@ -50,7 +52,7 @@ final class RepairList {
         int limit = Math.clamp(wanted, 1, MAX_PAGE);
         AdminResponse.RepairsAre page = reads.view(reader -> {
             Optional<MetaReader.BlobCursor> blob = RepairPasses.place(after);
-            return blob.isPresent() ? lost(reader, blob, limit) : work(reader, only, after, limit);
+            return blob.isPresent() ? lost(reader, cache.map(reader), blob, limit, MAX_READS) : work(reader, only, after, limit);
         }).join();
         return new AdminResponse.RepairsAre(names.named(page.repairs()), page.after());
     }
@@ -79,9 +81,10 @@ final class RepairList {
         }
         if (page.size() == limit) {
             // Whether a lost blob follows is not known before one is looked for.
-            return new AdminResponse.RepairsAre(page, lost(reader, Optional.empty(), 1).repairs().isEmpty() ? "" : Integer.toString(to));
+            AdminResponse.RepairsAre first = lost(reader, map, Optional.empty(), 1, MAX_READS);
+            return new AdminResponse.RepairsAre(page, first.repairs().isEmpty() && first.after().isEmpty() ? "" : Integer.toString(to));
         }
-        AdminResponse.RepairsAre lost = lost(reader, Optional.empty(), limit - page.size());
+        AdminResponse.RepairsAre lost = lost(reader, map, Optional.empty(), limit - page.size(), MAX_READS);
         page.addAll(lost.repairs());
         return new AdminResponse.RepairsAre(page, lost.after());
     }
@@ -197,9 +200,10 @@ final class RepairList {
         })).toList();
     }
 
-    /** Blobs of which fewer than k shards are known to be there, from groups whose counts say that they have some. */
-    private AdminResponse.RepairsAre lost(MetaReader reader, Optional<MetaReader.BlobCursor> after, int limit) {
-        ClusterMap map = cache.map(reader);
+    /** Blobs of which fewer than k shards are known to be there, from groups whose counts say that they have some. May be none, with a place to go on from. */
+    static AdminResponse.RepairsAre lost(MetaReader reader, ClusterMap map, Optional<MetaReader.BlobCursor> after, int limit,
+            int maxReads) {
+        int reads = 0;
         List<Repair> found = new ArrayList<>();
         for (PgRow pg : map.pgs()) {
             int behind = after.map(place -> pg.id().compareTo(place.pg())).orElse(1);
@@ -208,16 +212,26 @@ final class RepairList {
                 continue;
             }
             Optional<BlobId> from = after.filter(_ -> behind == 0).map(MetaReader.BlobCursor::blob);
-            for (MetaReader.Gone blob : reader.gone(map, pg, from, m + 1, limit + 1 - found.size())) {
-                if (found.size() == limit) {
-                    Repair last = found.getLast();
-                    return new AdminResponse.RepairsAre(found,
-                            RepairPasses.text(last.blob().map(one -> new MetaReader.BlobCursor(last.pg(), one))));
+            do {
+                MetaReader.GonePage page = reader.gone(map, pg, from, m + 1);
+                for (MetaReader.Gone blob : page.blobs()) {
+                    if (found.size() == limit) {
+                        return goesOn(found, found.getLast().pg(), found.getLast().blob());
+                    }
+                    found.add(new Repair(RepairState.UNREPAIRABLE, "blob", pg.id(), Optional.of(blob.blob()), blob.owners(),
+                            m - blob.gone(),
+                            Optional.empty(), (pg.slots().size() - blob.gone()) + " good shards, " + pg.scheme().k() + " are needed"));
                 }
-                found.add(new Repair(RepairState.UNREPAIRABLE, "blob", pg.id(), Optional.of(blob.blob()), blob.owners(), m - blob.gone(),
-                        Optional.empty(), (pg.slots().size() - blob.gone()) + " good shards, " + pg.scheme().k() + " are needed"));
-            }
+                from = page.next();
+                if (++reads >= maxReads && from.isPresent()) {
+                    return goesOn(found, pg.id(), from);
+                }
+            } while (from.isPresent());
         }
         return new AdminResponse.RepairsAre(found, "");
+    }
+
+    private static AdminResponse.RepairsAre goesOn(List<Repair> found, PgId pg, Optional<BlobId> behind) {
+        return new AdminResponse.RepairsAre(found, RepairPasses.text(behind.map(blob -> new MetaReader.BlobCursor(pg, blob))));
     }
 }

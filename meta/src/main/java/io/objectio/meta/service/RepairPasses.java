@@ -130,7 +130,8 @@ final class RepairPasses {
     }
 
     private static boolean mayHave(MetaReader reader, ClusterMap map, PgId pg, Set<DiskId> disks) {
-        return map.pg(pg).filter(group -> disks.stream().anyMatch(group::names)).isPresent() || reader.hasExceptions(pg);
+        return map.pg(pg).filter(group -> disks.stream().anyMatch(group::names)).isPresent()
+                || disks.stream().anyMatch(disk -> reader.standIns(pg, disk) > 0);
     }
 
     private static List<Integer> on(PgRow group, BlobRow row, Set<DiskId> disks) {

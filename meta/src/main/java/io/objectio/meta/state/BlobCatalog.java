@@ -2,7 +2,6 @@ package io.objectio.meta.state;
 
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
-import io.objectio.common.id.DiskId;
 import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
@@ -309,20 +308,6 @@ final class BlobCatalog {
             throw new Refusal(MetaError.BLOB_CONDEMNED, "blob " + blob + " was given up: write it again under another id");
         }
         return record;
-    }
-
-    /** How many exception rows name that disk. Reads them all. */
-    static long standIns(Rows rows, DiskId disk) {
-        long count = 0;
-        byte[] all = Keys.all();
-        try (RowCursor cursor = rows.cursor(Family.EXCEPTIONS, all, Keys.behind(all))) {
-            for (; cursor.valid(); cursor.next()) {
-                Optional<Elsewhere> elsewhere = RowFields.reader(cursor.value())
-                        .optional(field -> new Elsewhere(Fields.getDisk(field), Fields.getIncarnation(field)));
-                count += elsewhere.filter(place -> place.disk().equals(disk)).isPresent() ? 1 : 0;
-            }
-        }
-        return count;
     }
 
     private static byte[] toBytes(ShardException exception) {

@@ -109,6 +109,13 @@ final class CountCatalog {
                 .mapToLong(loss -> loss.slots().on(pg, disk) * loss.sum().blobs()).sum()).sum();
     }
 
+    /** Shards of the group that exception rows have on the disk, in whichever of its lives. */
+    static long standIns(Rows rows, PgId pg, DiskId disk) {
+        return losses(rows, pg).stream()
+                .mapToLong(loss -> loss.slots().elsewhere().stream().filter(at -> at.disk().equals(disk)).count() * loss.sum().blobs())
+                .sum();
+    }
+
     /** As {@link GroupLoss#needsSettled}, of any blob of the group. */
     static boolean needsSettled(Rows rows, PgRow pg, int slot) {
         ClusterMap map = PlacementCatalog.mapOf(rows, pg);

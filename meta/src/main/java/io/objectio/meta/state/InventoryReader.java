@@ -50,6 +50,9 @@ final class InventoryReader {
     private Optional<ShardId> walk() {
         for (PgRow pg : PlacementCatalog.pgs(rows, asked.after().map(ShardId::pg), asked.upTo().map(ShardId::pg))) {
             boolean slot = pg.slots().stream().anyMatch(one -> one.names(asked.disk()));
+            if (!slot && CountCatalog.standIns(rows, pg.id(), asked.disk()) == 0) {
+                continue;
+            }
             Optional<ShardId> stopped = walk(pg, slot ? Family.BLOBS : Family.EXCEPTIONS);
             if (stopped.isPresent()) {
                 return stopped;

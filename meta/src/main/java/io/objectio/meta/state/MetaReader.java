@@ -172,9 +172,12 @@ public final class MetaReader implements AutoCloseable {
     /** A blob that lacks shards. */
     public record Gone(BlobId blob, int gone, int owners) {}
 
-    /** Blobs of a group, behind after, that lack so many shards or more; empty: there are no more. */
-    public List<Gone> gone(ClusterMap map, PgRow group, Optional<BlobId> after, int least, int limit) {
-        return new RepairCatalog(view).gone(map, group, after, least, limit);
+    /** next: the group goes on behind this blob. */
+    public record GonePage(List<Gone> blobs, Optional<BlobId> next) {}
+
+    /** Of the next some hundred blobs of a group, those that lack so many shards or more. */
+    public GonePage gone(ClusterMap map, PgRow group, Optional<BlobId> after, int least) {
+        return new RepairCatalog(view).gone(map, group, after, least);
     }
 
     public Applied applied() { return view.applied(); }
@@ -311,11 +314,6 @@ public final class MetaReader implements AutoCloseable {
         return view.any(Family.BLOBS, after.map(blob -> Keys.next(Keys.blob(pg, blob))).orElse(all), Keys.behind(all));
     }
 
-    /** Whether a shard of the group is missing or lies elsewhere than in its slot. */
-    public boolean hasExceptions(PgId pg) {
-        return BlobCatalog.anyException(view, pg);
-    }
-
     /** As {@link #counts}, judged by a map of the same groups: one that is known already, or what if. */
     public Counts countsBy(ClusterMap map) {
         return CountCatalog.read(view, map);
@@ -357,9 +355,9 @@ public final class MetaReader implements AutoCloseable {
 
     public boolean removed(OsdId osd) { return LeavingDisks.removed(view, osd); }
 
-    /** Shards on that disk that exception rows have there. Reads all exceptions. */
-    public long standIns(DiskId disk) {
-        return BlobCatalog.standIns(view, disk);
+    /** Shards of the group that exception rows have on that disk. */
+    public long standIns(PgId pg, DiskId disk) {
+        return CountCatalog.standIns(view, pg, disk);
     }
 
     /** The same, made anew from all the rows that are counted: to be compared with {@link #counts}. Reads everything. */

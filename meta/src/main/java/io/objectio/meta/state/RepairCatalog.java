@@ -65,23 +65,13 @@ final class RepairCatalog {
                 Optional.empty(), false, LostCatalog.last(rows)));
     }
 
-    /** Blobs that lack so many shards or more, wherever they are in the group: a scan of it. */
-    List<MetaReader.Gone> gone(ClusterMap map, PgRow group, Optional<BlobId> after, int least, int limit) {
-        List<MetaReader.Gone> found = new ArrayList<>();
-        Optional<BlobId> at = after;
-        boolean more = true;
-        while (more && found.size() < limit) {
-            RepairBlobs page = all(group, at, MAX_BLOBS);
-            for (RepairBlob blob : page.blobs()) {
-                int gone = gone(map, group, blob);
-                if (gone >= least && found.size() < limit) {
-                    found.add(new MetaReader.Gone(blob.row().blob(), gone, blob.owners()));
-                }
-            }
-            at = page.last();
-            more = page.more();
-        }
-        return found;
+    /** Those of one page of the group's blobs that lack so many shards or more. */
+    MetaReader.GonePage gone(ClusterMap map, PgRow group, Optional<BlobId> after, int least) {
+        RepairBlobs page = all(group, after, MAX_BLOBS);
+        return new MetaReader.GonePage(
+                page.blobs().stream().map(blob -> new MetaReader.Gone(blob.row().blob(), gone(map, group, blob), blob.owners()))
+                        .filter(blob -> blob.gone() >= least).toList(),
+                page.last().filter(_ -> page.more()));
     }
 
     private RepairBlobs all(PgRow group, Optional<BlobId> after, int limit) {

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.OsdId;
+import io.objectio.common.id.ShardId;
 import io.objectio.meta.command.RepairSettings;
 import io.objectio.meta.state.StateDriver;
 import io.objectio.protocol.admin.AdminRequest.RepairScope;
+import io.objectio.protocol.admin.AdminResponse.RepairsAre;
+import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.WrittenBlob;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -40,6 +44,8 @@ class RepairPassesTest {
 
     @Test
     void leavesOutAGroupThatHasNothingOnTheDiskAndNoOther() {
+        driver.put(bucket, "lacks one", "etag", driver.body(StateDriver.blob(driver.nextBlob(), 10, 1, 2, 3, 4, 5)));
+
         assertThat(passOver(8)).singleElement().satisfies(slice -> assertThat(RepairPasses.place(slice.cursor())).isPresent());
         assertThat(passOver(1)).flatMap(RepairPasses.Slice::blobs).hasSize(BLOBS);
     }
@@ -87,5 +93,23 @@ class RepairPassesTest {
 
         assertThat(passOver(8)).flatMap(RepairPasses.Slice::blobs).singleElement()
                 .satisfies(found -> assertThat(found.blob()).isEqualTo(id));
+    }
+
+    @Test
+    @DisplayName("The search for a lost blob among many good ones is cut into calls")
+    void aLostBlobIsSearchedForInSteps() {
+        BlobId lost = driver.nextBlob();
+        driver.put(bucket, "lost", "etag", driver.body(StateDriver.blob(lost, 10)));
+        for (int index = 0; index < 3; index++) {
+            driver.submitWithout(new Mutation.ShardsLost(StateDriver.disk(index + 1), StateDriver.LIFE,
+                    List.of(new ShardId(StateDriver.PG, lost, index))));
+        }
+
+        RepairsAre first = driver.reading(reader -> RepairList.lost(reader, reader.map(), Optional.empty(), 10, 2));
+        RepairsAre rest = driver.reading(reader -> RepairList.lost(reader, reader.map(), RepairPasses.place(first.after()), 10, 2));
+
+        assertThat(first.repairs()).isEmpty();
+        assertThat(rest.repairs()).singleElement().satisfies(one -> assertThat(one.blob()).contains(lost));
+        assertThat(rest.after()).isEmpty();
     }
 }

@@ -236,4 +236,12 @@ class InventoryTest {
             assertThat(((InventoryCompared) driver.ask(asked)).missing()).containsExactly(shards.get(number == 1 ? 1 : 2));
         }
     }
+
+    @Test
+    void readsNoExceptionsOfAGroupThatHasNothingOnTheDisk() {
+        for (int i = 0; i < 5_001; i++) {
+            driver.put(bucket, "key" + i, "etag", driver.body(StateDriver.blob(driver.nextBlob(), 100, 0, 1, 2, 3, 4)));
+        }
+        assertThat(compare(7, Optional.empty(), Optional.empty()).next()).isEmpty();
+    }
 }
