@@ -6,6 +6,8 @@ public final class GroupSize {
     public static final long FULL_BLOBS = 4_000_000;
     /** From here on groups grow in size and not in number: the map has to fit in a frame, with room for slots that move and for new disks. */
     public static final int MANY_GROUPS = 32_768;
+    /** From here on a group is made only where none takes writes. */
+    public static final int MOST_GROUPS = MANY_GROUPS / 4 * 5;
 
     private GroupSize() {}
 

@@ -23,7 +23,8 @@ import java.util.function.ToLongFunction;
  * Says which placement groups to create: a pure function of the map. Stateless, any thread.
  *
  * <ul>
- * <li>k+m or more writable disks: groups until each of these disks is in {@value #GROUPS_PER_DISK} that are WRITABLE, not moving and not full.</li>
+ * <li>k+m or more writable disks: groups until each of these disks is in {@value #GROUPS_PER_DISK} that are WRITABLE, not moving and not full.
+ * A slot that moves from a disk counts for it: a disk that is back gets its slots back, and no group is ever removed.</li>
  * <li>One writable disk short: nothing while some WRITABLE_DEGRADED group has room. Else one such group, with its last slot on a disk that is known
  * but not writable now, preferably one that comes back by itself (AWAY or of a DOWN OSD, then DRAINING, FULL, FAILED): otherwise a cluster whose
  * groups are full would stop taking writes at the loss of the first disk, though five of six shards may be acknowledged.</li>
@@ -50,7 +51,9 @@ public final class PgPlanner {
         List<DiskRow> writable = map.disks().stream().filter(disk -> map.writable(disk.id())).toList();
         List<PgRow> open = map.open().stream().filter(pg -> pg.scheme().equals(scheme)).toList();
         if (writable.size() >= scheme.shardCount()) {
-            return planWritable(map, open, writable, scheme, generation, firstNumber, room);
+            boolean enough = map.pgs().size() >= GroupSize.MOST_GROUPS
+                    && open.stream().anyMatch(pg -> map.writability(pg) == Writability.WRITABLE);
+            return enough ? List.of() : planWritable(map, open, writable, scheme, generation, firstNumber, room);
         }
         boolean degraded = open.stream().anyMatch(pg -> map.writability(pg) != Writability.READ_ONLY);
         if (writable.size() < scheme.shardCount() - 1 || scheme.m() < 2 || degraded) {
@@ -74,6 +77,8 @@ public final class PgPlanner {
         };
         open.stream().filter(pg -> map.writability(pg) == Writability.WRITABLE && pg.slots().stream().noneMatch(Slot::moving))
                 .forEach(count);
+        open.stream().filter(pg -> map.writability(pg) == Writability.WRITABLE).flatMap(pg -> pg.slots().stream())
+                .flatMap(slot -> slot.previous().stream()).forEach(disk -> groups.computeIfPresent(disk, (_, others) -> others + 1));
         SpreadBound bound = SpreadBound.of(writable, scheme);
         List<PgRow> plan = new ArrayList<>();
         while (plan.size() < MAX_GROUPS) {

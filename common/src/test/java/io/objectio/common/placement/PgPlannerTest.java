@@ -26,6 +26,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PgPlannerTest {
@@ -42,6 +43,29 @@ class PgPlannerTest {
             assertThat(plan.size()).isLessThanOrEqualTo(Math.ceilDiv(disks * 4, 6) * 2);
             assertThat(PgPlanner.plan(after, SCHEME, 1, plan.size() + 1, DiskRow::capacityBytes)).isEmpty();
         }
+    }
+
+    @Test
+    void aDiskThatIsBackWaitsForItsSlotsAndGetsNoNewGroups() {
+        List<PgRow> groups = new ArrayList<>(plan(cluster(13, List.of()), Set.of()));
+        DiskId away = new DiskId(3, 0);
+        groups.replaceAll(pg -> new PgRow(pg.id(), SCHEME, pg.epoch(), pg.slots().stream().map(slot -> slot.current().equals(away)
+                ? Slot.moving(away,
+                        IntStream.range(0, 13).mapToObj(i -> new DiskId(3, i)).filter(disk -> !pg.names(disk)).findFirst().orElseThrow())
+                : slot).toList()));
+        groups.addAll(PgPlanner.plan(with(cluster(13, groups), Map.of(0, DiskState.AWAY)), SCHEME, 1, 100, DiskRow::capacityBytes));
+
+        assertThat(PgPlanner.plan(cluster(13, groups), SCHEME, 1, 200, DiskRow::capacityBytes)).isEmpty();
+    }
+
+    @Test
+    void theMapGrowsBeyondTheMostGroupsOnlyWhereNoneTakesWrites() {
+        List<Slot> slots = plan(cluster(6, List.of()), Set.of()).getFirst().slots();
+        ClusterMap map = cluster(7, IntStream.rangeClosed(1, GroupSize.MOST_GROUPS)
+                .mapToObj(number -> new PgRow(new PgId(0, 1, number), SCHEME, Epoch.of(1, 1), slots)).toList());
+
+        assertThat(PgPlanner.plan(map, SCHEME, 1, 50_000, DiskRow::capacityBytes)).isEmpty();
+        assertThat(PgPlanner.plan(with(map, Map.of(0, DiskState.AWAY)), SCHEME, 1, 50_000, DiskRow::capacityBytes)).isNotEmpty();
     }
 
     @Test

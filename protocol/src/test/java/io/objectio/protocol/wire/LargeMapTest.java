@@ -35,7 +35,7 @@ class LargeMapTest {
                 .toList();
         Slot moving = new Slot(disks.get(6).id(), Optional.of(disks.get(7).id()), Optional.of(new BlobId(SessionId.of(1, 1), 1)));
         List<Slot> slots = IntStream.range(0, 6).mapToObj(index -> index == 0 ? moving : Slot.of(disks.get(index).id())).toList();
-        List<PgRow> groups = IntStream.rangeClosed(1, GroupSize.MANY_GROUPS / 4 * 5)
+        List<PgRow> groups = IntStream.rangeClosed(1, GroupSize.MOST_GROUPS)
                 .mapToObj(number -> new PgRow(new PgId(0, 1, number), CodingScheme.RS_4_2, Epoch.of(1, 1), slots)).toList();
         FieldWriter out = new FieldWriter();
 
