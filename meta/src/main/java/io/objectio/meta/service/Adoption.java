@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -179,24 +180,33 @@ final class Adoption {
         // Without a row, zeros that fill the last cells count as bytes of the blob: where it ended is not known, and nobody reads them.
         long known = reads.view(reader -> reader.blobLength(blob.pg(), blob.blob())).join();
         long length = known > 0 ? known : scheme.k() * blob.copies().getFirst().length();
-        RebuildBlob.Place asked = places.values().iterator().next();
-        Message answer = rpc.call(asked.address(), new OsdRequest.SumBlob(asked.disk(), blob.pg(), blob.blob(), scheme, length,
-                List.copyOf(places.values()),
-                runs.stream().map(run -> new OsdRequest.SumBlob.Run(run.blobOffset(), run.length())).toList()),
-                READING)
-                .handle((got, failure) -> got != null ? got : new OsdResponse.Refused(OsdResponse.Reason.BUSY, String.valueOf(failure)))
-                .join();
-        if (!(answer instanceof OsdResponse.BlobSummed(var plainCrc, var shardCrcs, var md5s))) {
-            throw new NotReadable(answer instanceof OsdResponse.Refused(var _, var why) ? why : String.valueOf(answer));
-        }
+        SortedMap<Integer, Integer> crcs = new TreeMap<>();
+        copies.forEach((index, copy) -> crcs.put(index, copy.crc()));
+        OsdResponse.BlobSummed sums = AgreedSums
+                .of(crcs, scheme.k(), indexes -> ask(runs, scheme, length, indexes.stream().map(places::get).toList()))
+                .orElseThrow(() -> new NotReadable("its shards contradict each other"));
         Map<ForgottenObjects.Run, Bytes> byRun = new HashMap<>();
         for (int i = 0; i < runs.size(); i++) {
-            byRun.put(runs.get(i), md5s.get(i));
+            byRun.put(runs.get(i), sums.md5s().get(i));
         }
         // One that has other bytes than the rest make is none of the blob's: it is missing, and repair makes it anew.
-        List<WrittenBlob.Place> durable = copies.values().stream().filter(copy -> copy.crc() == shardCrcs.get(copy.index()))
+        List<WrittenBlob.Place> durable = copies.values().stream().filter(copy -> copy.crc() == sums.shardCrcs().get(copy.index()))
                 .map(copy -> new WrittenBlob.Place(copy.index(), copy.disk(), map.disk(copy.disk()).orElseThrow().incarnation())).toList();
-        return new Summed(new WrittenBlob(blob.pg(), blob.blob(), length, plainCrc, shardCrcs, durable), byRun);
+        return new Summed(new WrittenBlob(blob.pg(), blob.blob(), length, sums.plainCrc(), sums.shardCrcs(), durable), byRun);
+    }
+
+    private OsdResponse.BlobSummed ask(List<ForgottenObjects.Run> runs, CodingScheme scheme, long length, List<RebuildBlob.Place> places)
+            throws NotReadable {
+        Inventories.Blob blob = runs.getFirst().blob();
+        RebuildBlob.Place asked = places.getFirst();
+        Message answer = rpc.call(asked.address(), new OsdRequest.SumBlob(asked.disk(), blob.pg(), blob.blob(), scheme, length, places,
+                runs.stream().map(run -> new OsdRequest.SumBlob.Run(run.blobOffset(), run.length())).toList()), READING)
+                .handle((got, failure) -> got != null ? got : new OsdResponse.Refused(OsdResponse.Reason.BUSY, String.valueOf(failure)))
+                .join();
+        if (answer instanceof OsdResponse.BlobSummed sums) {
+            return sums;
+        }
+        throw new NotReadable(answer instanceof OsdResponse.Refused(var _, var why) ? why : String.valueOf(answer));
     }
 
     private static Mutation.MoveExtent move(ForgottenObjects.Rewritten bytes, Map<BlobId, Summed> blobs) {
