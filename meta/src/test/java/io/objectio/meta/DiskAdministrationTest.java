@@ -326,6 +326,16 @@ class DiskAdministrationTest {
         assertThat(map().disks()).filteredOn(disk -> disk.state() == DiskState.FAILED).hasSize(2);
     }
 
+    @Test
+    @DisplayName("S13: a disk that is away is not given up in the hope that two FAILED ones come back")
+    void countsOnNoFailedDisk() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            fixture.submit(meta, SessionId.NONE, 0,
+                    new Mutation.DiskChanged(new DiskId(1, i), LIFE, i < 2 ? DiskState.FAILED : DiskState.AWAY, "gone"));
+        }
+        assertThat(fail("disk2", false, false).refusal()).contains("1 objects would be left with fewer shards");
+    }
+
     @ParameterizedTest
     @EnumSource(value = DiskState.class, names = {"AWAY", "FAILED"})
     @DisplayName("S13: what cannot be read while its disks are out, which may come back, is not given up without a word")

@@ -33,6 +33,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,10 +122,12 @@ final class DiskAdministration {
         List<Finding> findings = desk.openFindings(reader);
         Counts before = reader.health(map, findings);
         Counts after = reader.health(without, findings);
-        // What is unreadable only while disks are out would stay so.
-        ClusterMap back = allBack(reader, map);
-        long lost = Math.max(after.lost() - before.lost(),
-                reader.health(without(back, disk), findings).lost() - reader.health(back, findings).lost());
+        // What is unreadable only while disks are out would stay so. Those that FAILED may come back, or not.
+        long lost = after.lost() - before.lost();
+        ClusterMap awayBack = back(map, one -> one.state() == DiskState.AWAY);
+        for (ClusterMap back : List.of(awayBack, back(awayBack, one -> one.state() == DiskState.FAILED && !reader.failedByOperator(one)))) {
+            lost = Math.max(lost, reader.health(without(back, disk), findings).lost() - reader.health(back, findings).lost());
+        }
         String refusal = lost > 0 && !request.acceptDataLoss()
                 ? String.format(Locale.ROOT, "%,d objects would be left with fewer shards than it takes to read them: wait until repair"
                         + " has made the missing ones anew, or bring back disks that are away", lost)
@@ -142,14 +145,12 @@ final class DiskAdministration {
         return map.withDisks(disk -> disk.id().equals(gone.id()) ? disk.withState(DiskState.FAILED) : disk);
     }
 
-    /** The map as it would be if all came back that may: what is AWAY or DOWN, and FAILED without being given up. */
-    private static ClusterMap allBack(MetaReader reader, ClusterMap map) {
+    /** The map as it would be if all OSDs came back, and these disks. */
+    private static ClusterMap back(ClusterMap map, Predicate<DiskRow> disks) {
         return new ClusterMap(map.cluster(), map.epoch(),
                 map.osds().stream().map(osd -> new OsdRow(osd.id(), osd.address(), OsdState.UP)).toList(), map.disks(), map.pgs(),
                 map.full())
-                .withDisks(disk -> disk.state() == DiskState.AWAY || (disk.state() == DiskState.FAILED && !reader.failedByOperator(disk))
-                        ? disk.withState(DiskState.HEALTHY)
-                        : disk);
+                .withDisks(disk -> disks.test(disk) ? disk.withState(DiskState.HEALTHY) : disk);
     }
 
     // ---- disk-init
