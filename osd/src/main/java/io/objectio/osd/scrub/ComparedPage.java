@@ -33,9 +33,10 @@ record ComparedPage(List<ShardId> absent, List<ShardId> different, Optional<Shar
         List<ShardId> absent = new ArrayList<>();
         List<ShardId> different = new ArrayList<>();
         for (ShardId shard : answer.missing()) {
-            if (listed.contains(shard)) {
+            int at = listed.indexOf(shard);
+            if (at >= 0 && !page.get(at).lost()) {
                 different.add(shard);
-            } else if (isAbsent(store, shard)) {
+            } else if (at < 0 && isAbsent(store, shard)) {
                 absent.add(shard);
             }
         }

@@ -9,12 +9,14 @@ import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.ShardEntry;
 import io.objectio.osd.store.ShardVerification;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -133,10 +135,10 @@ final class ScrubPass {
     /** False if it was stopped, or has to be done again. */
     private boolean compare(ScrubPlace place, List<ShardEntry> page) throws InterruptedException, ExecutionException {
         Optional<ShardId> last = page.isEmpty() ? Optional.empty() : Optional.of(page.getLast().shard());
-        if (last.isPresent() && last.equals(comparedTo)) {
+        if (last.isPresent() && comparedTo.filter(to -> last.get().compareTo(to) <= 0).isPresent()) {
             return true;
         }
-        Optional<ShardId> after = place.shard();
+        Optional<ShardId> after = Stream.concat(place.shard().stream(), comparedTo.stream()).max(Comparator.naturalOrder());
         do {
             ComparedPage compared;
             try {
@@ -157,7 +159,7 @@ final class ScrubPass {
             }
             after = compared.next();
         } while (after.isPresent() && scrub.wanted());
-        comparedTo = after.isEmpty() ? last : comparedTo;
+        comparedTo = after.isEmpty() && last.isPresent() ? last : comparedTo;
         return after.isEmpty();
     }
 

@@ -344,7 +344,9 @@ final class Rebuilding {
         return switch (failed.reason()) {
             case TOO_FEW_SOURCES -> new Outcome.Unrepairable(why,
                     plan.away() || !silent(faults).isEmpty());
-            case WRONG_CRC, DIFFERENT_BYTES, BAD_REQUEST -> new Outcome.Unrepairable(why, false);
+            case WRONG_CRC, BAD_REQUEST -> new Outcome.Unrepairable(why, false);
+            // Only its own OSD replaces other bytes, and is asked to when the targets before it are done.
+            case DIFFERENT_BYTES -> new Outcome.NotNow(why);
             case UNKNOWN_DISK, DISK_FAILED, DISK_AWAY, DISK_FULL, BUSY, STALE_EPOCH, BAD_SEQUENCE, ABSENT, CORRUPT, FENCED ->
                 new Outcome.NotNow(why);
         };
