@@ -78,6 +78,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private final FreshReads reads;
     /** For the pages of repair and removal, which take milliseconds each: they take neither a thread nor a processor from a client's look-up. */
     private final FreshReads walks;
+    /** One thread: who waits for the desk's lock must not keep those of clients' look-ups. */
+    private final FreshReads atDesk;
     private final ExecutorService work;
     private final RoundRest rest;
     private final AtomicBoolean lookPending = new AtomicBoolean();
@@ -115,6 +117,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                 Thread::startVirtualThread, cache, ticker);
         this.reads = new FreshReads(metaLog, config.readThreads(), Thread.ofPlatform().name("meta-read-", 0).daemon().factory(), faults);
         this.walks = new FreshReads(metaLog, config.readThreads(), LowPriority.threads("meta-walk-"), faults);
+        this.atDesk = new FreshReads(metaLog, 1, Thread.ofPlatform().name("meta-desk").daemon().factory(), faults);
         this.work = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("meta-leader-work").daemon().factory());
         this.orphans = new OrphanSweep(config.removal().orphansEvery(), door(), around.rpc(), desk::repairing, heartbeats::compared,
                 pass -> Thread.ofVirtual().name("meta-orphans").start(pass), around.random());
@@ -254,13 +257,13 @@ public final class MetaService implements RpcHandler, AutoCloseable {
             case MetaRequest.GetBucket _,MetaRequest.ListBuckets _,MetaRequest.Lookup _,MetaRequest.GetExtents _,MetaRequest.GetParts _,MetaRequest.ListObjects _,MetaRequest.GetUpload _,MetaRequest.ListParts _,MetaRequest.ListUploads _ ->
                 read(reader -> reader.answer(request));
             case MetaRequest.CompareInventory _,MetaRequest.ListRepairBlobs _,MetaRequest.GetRepairBlobs _,MetaRequest.GetCondemned _ ->
-                walks.view(reader -> reader.answer(request)).exceptionally(failure -> MetaLog.failure(failure, false));
+                read(walks, reader -> reader.answer(request));
             case MetaRequest.ListSparse(var skip, var limit) ->
                 read(reader -> admin.removal().sparse(reader, skip, Math.clamp(limit, 1, MAX_SPARSE)));
             case MetaRequest.OfGroup asked -> group.answer(asked);
-            case MetaRequest.LeaseRepair lease -> read(reader -> desk.lease(reader, lease));
+            case MetaRequest.LeaseRepair lease -> read(atDesk, reader -> desk.lease(reader, lease));
             case MetaRequest.ReportFindings(var findings) ->
-                read(reader -> new MetaResponse.FindingsTaken(desk.findings(cache.map(reader), findings)));
+                read(atDesk, reader -> new MetaResponse.FindingsTaken(desk.findings(cache.map(reader), findings)));
         };
     }
 
@@ -342,8 +345,10 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         }).exceptionally(failure -> MetaLog.failure(failure, false));
     }
 
-    private CompletionStage<MetaResponse> read(Function<MetaReader, MetaResponse> answer) {
-        return reads.view(answer).exceptionally(failure -> MetaLog.failure(failure, false));
+    private CompletionStage<MetaResponse> read(Function<MetaReader, MetaResponse> answer) { return read(reads, answer); }
+
+    private static CompletionStage<MetaResponse> read(FreshReads threads, Function<MetaReader, MetaResponse> answer) {
+        return threads.view(answer).exceptionally(failure -> MetaLog.failure(failure, false));
     }
 
     // ---- in the background
@@ -422,5 +427,6 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         }
         reads.close();
         walks.close();
+        atDesk.close();
     }
 }
