@@ -16,8 +16,6 @@ import java.util.Optional;
 /** DeleteObjects: up to 1,000 keys, each with its own outcome. */
 final class DeleteObjects implements Operation {
     private static final int MAX_KEYS = 1000;
-    /** What one mutation takes. */
-    private static final int BATCH = 100;
 
     private record Asked(String key, Optional<String> versionId, Optional<String> etag) {}
 
@@ -63,7 +61,7 @@ final class DeleteObjects implements Operation {
                 submit(call, bucket, List.of(one), new Condition(List.of(Etags.strip(one.etag().get())), List.of()), outcomes);
             } else {
                 batch.add(one);
-                if (batch.size() == BATCH) {
+                if (batch.size() == Mutation.DeleteObjects.KEYS_AT_ONCE) {
                     submit(call, bucket, batch, Condition.NONE, outcomes);
                     batch.clear();
                 }

@@ -238,4 +238,15 @@ class GarbageTest {
         return ((CondemnedAre) driver.ask(new MetaRequest.GetCondemned(disk(disk), 100))).shards();
     }
 
+    @Test
+    @DisplayName("D7: deleting in bulk leaves no tasks, which would come faster than they are done")
+    void aBatchOfDeletionsIsDoneAtOnce() {
+        String[] keys = IntStream.range(0, Mutation.DeleteObjects.KEYS_AT_ONCE).mapToObj(number -> "key" + number).toArray(String[]::new);
+        for (String key : keys) {
+            driver.put(bucket, key, 10);
+        }
+        driver.delete(bucket, keys);
+
+        assertThat(driver.finishTasks()).isZero();
+    }
 }

@@ -102,6 +102,9 @@ public sealed interface Mutation {
 
     /** At most 100 keys. Answer: Done; absent keys count as deleted. */
     record DeleteObjects(BucketId bucket, List<ObjectKey> keys, Condition condition) implements Mutation {
+        /** So many objects of one blob are released by the command itself; of more, each further one costs a command of its own. */
+        public static final int KEYS_AT_ONCE = 50;
+
         public DeleteObjects { keys = List.copyOf(keys); }
     }
 
