@@ -91,8 +91,15 @@ public final class ShardedObjectReader implements ObjectReader {
     /** Whose bytes the blob holds, by the first shard that can be asked and says it; empty if none does. */
     public Optional<Manifest> manifest(MetaResponse.BlobRow blob) throws ReadUnavailableException, InterruptedException {
         List<List<StripeReadMachine.Source>> sources = ShardSources.of(parts.meta().map(), blob);
+        Optional<Manifest> manifest = manifest(blob, sources, false);
+        return manifest.isPresent() ? manifest : manifest(blob, sources, true);
+    }
+
+    /** last: of the disks that are away by the map, each of which may cost a deadline. */
+    private Optional<Manifest> manifest(MetaResponse.BlobRow blob, List<List<StripeReadMachine.Source>> sources, boolean last)
+            throws InterruptedException {
         for (int index = 0; index < sources.size(); index++) {
-            for (StripeReadMachine.Source source : sources.get(index)) {
+            for (StripeReadMachine.Source source : sources.get(index).stream().filter(one -> one.last() == last).toList()) {
                 ShardId shard = new ShardId(blob.pg(), blob.blob(), index);
                 try {
                     Message answer = parts.osds().call(new OsdRequest.DescribeShard(source.disk(), shard), parts.limits().cellDeadline())

@@ -85,6 +85,8 @@ public final class MemoryOsd implements RpcHandler {
             }
             case OsdRequest.ReadCell read -> disk.read(read);
             case OsdRequest.AbandonShard(var _, var shard) -> disk.abandon(shard);
+            case OsdRequest.DescribeShard(_, var shard) when disk.stored().get(shard) instanceof MemoryDisk.Stored stored ->
+                new OsdResponse.Described(stored.bytes().length, stored.shardCrc(), stored.manifest());
             default -> new OsdResponse.Refused(OsdResponse.Reason.BAD_REQUEST, "not part of this double");
         };
     }

@@ -3,9 +3,11 @@ package io.objectio.gateway.path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.objectio.common.cluster.DiskState;
 import io.objectio.common.time.ManualTime;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Ticker;
+import io.objectio.gateway.cluster.TestCluster;
 import io.objectio.gateway.rewrite.SparseBlobs;
 import io.objectio.protocol.meta.Extent;
 import io.objectio.protocol.meta.MetaRequest;
@@ -15,6 +17,7 @@ import io.objectio.protocol.meta.MetaResponse.SparseBlob;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.meta.WrittenBody;
+import io.objectio.protocol.osd.OsdRequest;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -60,6 +63,17 @@ class RewriteTest {
                 time.advance(Duration.ofSeconds(10));
                 await().untilAsserted(() -> assertThat(listed).isEqualTo(unreadable));
             }
+        }
+    }
+
+    @Test
+    void theOwnersAreNotAskedOfADiskThatIsAway() throws Exception {
+        try (DataPath path = new DataPath(6, 1, DataPath.SMALL_CELLS)) {
+            MetaResponse.BlobRow blob = path.put(DataPath.bytes(1000, 1)).blobs().getFirst();
+            path.meta.map(TestCluster.withState(path.meta.map(), TestCluster.disk(1), DiskState.AWAY));
+
+            assertThat(path.reader.manifest(blob)).isPresent();
+            assertThat(path.osd(1).seen()).noneMatch(OsdRequest.DescribeShard.class::isInstance);
         }
     }
 
