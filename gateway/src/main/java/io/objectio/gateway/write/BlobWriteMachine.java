@@ -64,6 +64,7 @@ final class BlobWriteMachine {
     private String failure = "";
     private int ready;
     private int released;
+    private boolean spoilt;
     private boolean refreshing;
     /** At the last loss of a shard the bytes were gone, and a disk was there to make another on. */
     private boolean mendable;
@@ -115,9 +116,9 @@ final class BlobWriteMachine {
 
     boolean allStripesReady() { return ready == stripes; }
 
-    /** True while no stripe has been released: the same bytes can still be written elsewhere. */
+    /** True while no stripe has been released or spoilt: the same bytes can still be written elsewhere. */
     boolean bytesInHand() {
-        return released == 0;
+        return released == 0 && !spoilt;
     }
 
     /** May one more stripe be handed in? The slowest shard's window is the back pressure. */
@@ -186,7 +187,10 @@ final class BlobWriteMachine {
                 lose(shard, "last cell taken in without a word on durability", false, out);
             case CellOutcome.Received() -> shard.acknowledge(cell);
             case CellOutcome.Refused(var reason, var message) -> refused(shard, cell, reason, message, now, out);
-            case CellOutcome.Spoilt() when status == Status.OPEN -> fail("bytes changed in the memory of this gateway", out);
+            case CellOutcome.Spoilt() when status == Status.OPEN -> {
+                spoilt = true;
+                fail("bytes changed in the memory of this gateway", out);
+            }
             case CellOutcome.Spoilt() -> lose(shard, "its bytes changed in the memory of this gateway", false, out);
             case CellOutcome.Lost(var code, var message) -> unanswered(shard, cell, code, message, now, out);
         }

@@ -57,7 +57,7 @@ class WrongBlobTest {
     @Test
     @DisplayName("S61: bytes that change in the gateway fail their PUT, as the parity may be made of them, and no disk is blamed")
     void whatIsSpoiltInMemoryIsNotCommitted() throws Exception {
-        try (DataPath path = new DataPath(6, 1, DataPath.SMALL_CELLS)) {
+        try (DataPath path = new DataPath(6, 2, DataPath.SMALL_CELLS)) {
             byte[] bytes = DataPath.bytes(200_000, 1);
             path.disk(1).spoilSender();
 
