@@ -23,7 +23,7 @@ final class AgreedSums {
         BlobSummed sums = summer.from(all);
         int needed = Math.min(all.size(), k + 1);
         for (int tries = 0; agreeing(crcs, sums) < needed; tries++) {
-            if (tries == k || all.size() <= k + 1) {
+            if (tries == all.size() || all.size() <= k + 1) {
                 return Optional.empty();
             }
             int doubted = all.get(tries);

@@ -19,9 +19,9 @@ final class LongStep<T> {
         this.patience = patience;
     }
 
-    /** Empty: not yet, ask again. Throws what the step has failed with. */
-    Optional<T> at(String place) {
-        Begun<T> step = join(place);
+    /** Empty: not yet, ask again. Throws what the step has failed with. again: else what has ended is somebody else's, and may be old. */
+    Optional<T> at(String place, boolean again) {
+        Begun<T> step = join(place, again);
         boolean ended = step.result().handle((_, _) -> true).completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS).join();
         if (!ended || !step.place().equals(place)) {
             return Optional.empty();
@@ -30,8 +30,8 @@ final class LongStep<T> {
         return Optional.of(step.result().join());
     }
 
-    private synchronized Begun<T> join(String place) {
-        Begun<T> step = begun.filter(one -> one.place().equals(place) || !one.result().isDone())
+    private synchronized Begun<T> join(String place, boolean again) {
+        Begun<T> step = begun.filter(one -> (again && one.place().equals(place)) || !one.result().isDone())
                 .orElseGet(() -> new Begun<>(place, begin.apply(place)));
         begun = Optional.of(step);
         return step;

@@ -248,7 +248,7 @@ final class Verifier {
     private Message rowsPage(String cursor) {
         // A mark for each call that has waited in vain, as a cursor that stands still is an error to the CLI.
         String place = cursor.replace(WAITED, "");
-        Optional<MetaReader.RowsChecked> step = rowSteps.at(place);
+        Optional<MetaReader.RowsChecked> step = rowSteps.at(place, cursor.contains(WAITED));
         if (step.isEmpty()) {
             return new AdminResponse.VerifiedPage(ROWS + cursor + WAITED, false, 0, 0, 0, 0, 0, 0, 0, 0, List.of());
         }

@@ -18,25 +18,27 @@ class LongStepTest {
 
     @Test
     void aCountThatOutlastsItsCallIsNotBegunAgainAndIsToldOnce() {
-        assertThat(steps.at("objects")).isEmpty();
-        assertThat(steps.at("extents")).isEmpty();
-        assertThat(steps.at("objects")).isEmpty();
+        assertThat(steps.at("objects", true)).isEmpty();
+        assertThat(steps.at("extents", true)).isEmpty();
+        assertThat(steps.at("objects", true)).isEmpty();
         assertThat(begun).hasSize(1);
 
         begun.getFirst().complete("counted");
-        assertThat(steps.at("objects")).contains("counted");
-        assertThat(steps.at("objects")).as("the next verification counts anew").isEmpty();
+        assertThat(steps.at("objects", true)).contains("counted");
+        assertThat(steps.at("objects", true)).as("the next verification counts anew").isEmpty();
     }
 
     @Test
     void neitherAFailureNorWhatNobodyFetchesHoldsUpTheNext() {
-        assertThat(steps.at("objects")).isEmpty();
+        assertThat(steps.at("objects", true)).isEmpty();
         begun.getLast().complete("counted");
-        assertThat(steps.at("extents")).isEmpty();
+        assertThat(steps.at("objects", false)).as("a later verification").isEmpty();
+        begun.getLast().complete("counted");
+        assertThat(steps.at("extents", true)).isEmpty();
         begun.getLast().completeExceptionally(new IllegalStateException("not the leader"));
 
-        assertThatThrownBy(() -> steps.at("extents")).hasMessageContaining("not the leader");
-        assertThat(steps.at("extents")).isEmpty();
-        assertThat(begun).hasSize(3);
+        assertThatThrownBy(() -> steps.at("extents", true)).hasMessageContaining("not the leader");
+        assertThat(steps.at("extents", true)).isEmpty();
+        assertThat(begun).hasSize(4);
     }
 }
