@@ -40,7 +40,6 @@ public interface DiskStore extends AutoCloseable {
     /**
      * The same for several rebuilt ones, which share a sync; one result for each, in the order given. The granules'
      * CRCs must be what the caller has just summed of these very bytes: they are compared with the shard's CRC, and the bytes are not read again.
-     * That must be the CRC of the blob's commit, as they replace other bytes under their ids.
      * Beside clients they share several short syncs, and the caller waits here for the turn of each.
      */
     List<CompletableFuture<WriteResult>> putAllInBackground(List<ShardPut> puts);
@@ -55,7 +54,8 @@ public interface DiskStore extends AutoCloseable {
 
     /**
      * The same for who may wait while clients are served: on threads of its own, in turn with the reads in the background. A caller of low priority has to use this
-     * one, as a thread that is started for it inherits the priority for good. Granules' CRCs are believed, and other bytes replaced, as by {@link #putAllInBackground}.
+     * one, as a thread that is started for it inherits the priority for good. Granules' CRCs are believed as by {@link #putAllInBackground}.
+     * It replaces other bytes under its id, so it must be finished only with the CRC of its blob's commit.
      */
     WriteOpening openShardWriteInBackground(Object owner, ShardHead head);
 

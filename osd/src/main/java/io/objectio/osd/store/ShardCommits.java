@@ -39,12 +39,8 @@ final class ShardCommits {
         return commit(List.of(write), false).getFirst();
     }
 
-    /** The same for several, which share a sync and have the CRCs of their commits: they replace other bytes, too. */
-    List<CompletableFuture<WriteResult>> commitProven(List<LogEntry.Write> writes) {
-        return commit(writes, true);
-    }
-
-    private List<CompletableFuture<WriteResult>> commit(List<LogEntry.Write> writes, boolean proven) {
+    /** The same for several, which share a sync. proven: they have the CRCs of their commits, and replace other bytes too. */
+    List<CompletableFuture<WriteResult>> commit(List<LogEntry.Write> writes, boolean proven) {
         writes.forEach(write -> write.data().forEach(Payload::retain));
         List<CompletableFuture<LogOutcome>> outcomes = parts.log().submit(writes);
         List<CompletableFuture<WriteResult>> results = new ArrayList<>(writes.size());

@@ -57,12 +57,12 @@ final class ShardWrites {
                 good.add(entry(put));
             }
         }
-        Iterator<CompletableFuture<WriteResult>> results = commitInBackground(good).iterator();
+        Iterator<CompletableFuture<WriteResult>> results = commitInBackground(good, false).iterator();
         return refusals.stream().map(refusal -> refusal.map(CompletableFuture::completedFuture).orElseGet(results::next)).toList();
     }
 
     /** In as few syncs as the right of way allows, of about equal length; waits for the turn of the last. */
-    private List<CompletableFuture<WriteResult>> commitInBackground(List<LogEntry.Write> writes) {
+    private List<CompletableFuture<WriteResult>> commitInBackground(List<LogEntry.Write> writes, boolean proven) {
         List<CompletableFuture<WriteResult>> results = new ArrayList<>(writes.size());
         long left = writes.stream().mapToLong(LogEntry.Write::length).sum();
         while (results.size() < writes.size()) {
@@ -73,7 +73,7 @@ final class ShardWrites {
                 bytes += writes.get(end++).length();
             } while (end < writes.size() && bytes + writes.get(end).length() / 2 <= share);
             List<LogEntry.Write> together = writes.subList(results.size(), end);
-            results.addAll(parts.way().logForRepair(bytes, () -> commits.commitProven(together)));
+            results.addAll(parts.way().logForRepair(bytes, () -> commits.commit(together, proven)));
             left -= bytes;
         }
         return results;
@@ -121,7 +121,7 @@ final class ShardWrites {
         ShardWrite write = room.isEmpty()
                 ? openLarge(owner, check, background)
                 : new SmallShardWrite(check, room.get(),
-                        background ? whole -> commitInBackground(List.of(whole)).getFirst() : commits::commit,
+                        background ? whole -> commitInBackground(List.of(whole), true).getFirst() : commits::commit,
                         ended -> openWrites.leave(owner, ended));
         openWrites.add(owner, write);
         return new WriteOpening.Opened(write);
@@ -131,7 +131,7 @@ final class ShardWrites {
         WorkPool files = background ? parts.backgroundFiles() : parts.files();
         LargeShardWrite.CellWriter writer = background ? parts.way()::writeForRepair : LargeShardWrite.CellWriter.AT_ONCE;
         LargeShardWrite.Surroundings around = background
-                ? largeSurroundings.appendingBy(whole -> commits.commitProven(List.of(whole)).getFirst())
+                ? largeSurroundings.appendingBy(whole -> commits.commit(List.of(whole), true).getFirst())
                 : largeSurroundings;
         CompletableFuture<ShardWrite> self = new CompletableFuture<>();
         LargeShardWrite write = new LargeShardWrite(around, files, writer, check, fileNumbers.getAndIncrement(), () -> {
