@@ -99,11 +99,11 @@ public final class PgChooser {
         return Stream.generate(() -> groups.get(random.nextInt(groups.size()))).limit(DRAWN);
     }
 
-    /** One slow host of six is in every group: then thousands are no better than some of them. */
+    /** One slow host of six, or a silent rack of three, is in every group: then thousands are no better than some of them. */
     private List<List<Choice>> withFullOnes(ClusterMap map, DiskHealth health, Predicate<PgRow> allowed) {
         if (map.full().size() > 2 * DRAWN) {
             List<List<Choice>> some = judged(Stream.concat(map.open().stream(), drawn(map.pgs())).toList(), map, health, allowed);
-            if (some.subList(0, SILENT).stream().anyMatch(choices -> !choices.isEmpty())) {
+            if (some.subList(0, READ_ONLY).stream().anyMatch(choices -> !choices.isEmpty())) {
                 return some;
             }
         }
@@ -122,7 +122,8 @@ public final class PgChooser {
     }
 
     static boolean anyLacksOneAtMost(ClusterMap map, DiskHealth health) {
-        return judged(map.pgs(), map, health, _ -> true).subList(0, SILENT).stream().anyMatch(choices -> !choices.isEmpty());
+        return map.pgs().stream().flatMap(pg -> judged(List.of(pg), map, health, _ -> true).subList(0, SILENT).stream())
+                .anyMatch(choices -> !choices.isEmpty());
     }
 
     /** The blob of a choice is durable or given up. */

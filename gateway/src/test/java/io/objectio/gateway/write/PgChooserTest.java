@@ -93,12 +93,13 @@ class PgChooserTest {
                 .hasValueSatisfying(choice -> assertThat(choice.pg().id()).isEqualTo(TestCluster.pg(7)));
     }
 
-    @Test
-    void judgesFewOfManyFullGroupsThoughNoneIsWell() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void judgesFewOfManyFullGroupsThoughNoneIsWell(int silent) {
         ClusterMap six = TestCluster.map(6, 2000, CodingScheme.RS_4_2);
         ClusterMap map = new ClusterMap(six.cluster(), six.epoch(), six.osds(), six.disks(), six.pgs(),
                 six.pgs().stream().skip(4).map(PgRow::id).collect(Collectors.toSet()));
-        health.suspect(TestCluster.disk(1), "a test");
+        IntStream.rangeClosed(1, silent).forEach(number -> health.suspect(TestCluster.disk(number), "a test"));
         AtomicLong judged = new AtomicLong();
 
         assertThat(chooser.choose(map, health, SMALL, _ -> judged.incrementAndGet() > 0)).isPresent();
