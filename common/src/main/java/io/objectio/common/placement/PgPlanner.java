@@ -51,9 +51,11 @@ public final class PgPlanner {
         List<DiskRow> writable = map.disks().stream().filter(disk -> map.writable(disk.id())).toList();
         List<PgRow> open = map.open().stream().filter(pg -> pg.scheme().equals(scheme)).toList();
         if (writable.size() >= scheme.shardCount()) {
-            boolean enough = map.pgs().size() >= GroupSize.MOST_GROUPS
-                    && open.stream().anyMatch(pg -> map.writability(pg) == Writability.WRITABLE);
-            return enough ? List.of() : planWritable(map, open, writable, scheme, generation, firstNumber, room);
+            boolean most = map.pgs().size() >= GroupSize.MOST_GROUPS;
+            return most && open.stream().anyMatch(pg -> map.writability(pg) == Writability.WRITABLE)
+                    ? List.of()
+                    : planWritable(map, open, writable, scheme, generation, firstNumber, room).stream().limit(most ? 1 : MAX_GROUPS)
+                            .toList();
         }
         boolean degraded = open.stream().anyMatch(pg -> map.writability(pg) != Writability.READ_ONLY);
         if (writable.size() < scheme.shardCount() - 1 || scheme.m() < 2 || degraded) {

@@ -65,7 +65,7 @@ class PgPlannerTest {
                 .mapToObj(number -> new PgRow(new PgId(0, 1, number), SCHEME, Epoch.of(1, 1), slots)).toList());
 
         assertThat(PgPlanner.plan(map, SCHEME, 1, 50_000, DiskRow::capacityBytes)).isEmpty();
-        assertThat(PgPlanner.plan(with(map, Map.of(0, DiskState.AWAY)), SCHEME, 1, 50_000, DiskRow::capacityBytes)).isNotEmpty();
+        assertThat(PgPlanner.plan(with(map, Map.of(0, DiskState.AWAY)), SCHEME, 1, 50_000, DiskRow::capacityBytes)).hasSize(1);
     }
 
     @Test
