@@ -47,6 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +56,11 @@ final class NodeFixture implements AutoCloseable {
     static final AccountId ACCOUNT = new AccountId("ab".repeat(32));
     private static final Logger log = LoggerFactory.getLogger(NodeFixture.class);
     private static final Duration DEADLINE = Duration.ofSeconds(20);
+
+    static {
+        // It would take the process's handler, by which members of other tests learn of their faults.
+        Awaitility.doNotCatchUncaughtExceptionsByDefault();
+    }
 
     final MemoryNetwork network = new MemoryNetwork();
     final SystemScheduler scheduler = new SystemScheduler("test-scheduler");

@@ -117,7 +117,7 @@ class RocksRowStoreTest extends RowStoreContract {
         put(1_002, "c", "3");
 
         AtomicInteger copies = new AtomicInteger();
-        await().ignoreExceptions().untilAsserted(() -> {
+        await().dontCatchUncaughtExceptions().ignoreExceptions().untilAsserted(() -> {
             // It flushes in the background: a copy in the middle does not open, or is older.
             Path crashed = folder.resolve("crashed" + copies.incrementAndGet());
             copy(folder.resolve("store"), crashed);
@@ -147,7 +147,7 @@ class RocksRowStoreTest extends RowStoreContract {
 
             swept.commit(swept.batch(), new Applied(1, 3));
 
-            await().until(() -> deletedRowsPassed(swept, look) == 0);
+            await().dontCatchUncaughtExceptions().until(() -> deletedRowsPassed(swept, look) == 0);
         }
     }
 
@@ -157,7 +157,8 @@ class RocksRowStoreTest extends RowStoreContract {
         try (RocksRowStore swept = swept(20_000)) {
             swept.rest();
 
-            await().until(() -> deletedRowsPassed(swept, view -> view.any(Family.CONDEMNED, key("b"), key("c"))) == 0);
+            await().dontCatchUncaughtExceptions()
+                    .until(() -> deletedRowsPassed(swept, view -> view.any(Family.CONDEMNED, key("b"), key("c"))) == 0);
         }
     }
 
