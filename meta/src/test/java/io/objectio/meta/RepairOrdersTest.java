@@ -96,6 +96,22 @@ class RepairOrdersTest {
     }
 
     @Test
+    @DisplayName("S31: a pass that is cancelled gets no further slice, also after its worker's report; others go on")
+    void aCancelledPassEnds() throws Exception {
+        store.putObject(store.createBucket(1, "photos"), "a", 2);
+        store.ask(new AdminRequest.StartRepair(new RepairScope.OfBucket("photos")));
+        RepairTask.Check first = store.awaitTask("rm1", RepairTask.Check.class);
+
+        assertThat(((AdminResponse.RepairStatus) store.ask(new AdminRequest.CancelRepair(1))).passes()).isEmpty();
+        assertThat(recall(first, shard(first, 0, List.of(), RECALLED))).isEmpty();
+
+        store.ask(new AdminRequest.StartRepair(new RepairScope.OfBucket("photos")));
+        assertThat(store.refusal(new AdminRequest.CancelRepair(1))).isInstanceOfSatisfying(MetaResponse.Failed.class,
+                failed -> assertThat(failed.message()).startsWith("no repair pass 1 is under way"));
+        assertThat(pass().number()).isEqualTo(2);
+    }
+
+    @Test
     void aRecalledGroupIsLeasedAgainAtOnce() throws Exception {
         store.lose(store.putObject(store.createBucket(1, "photos"), "a", 2), 1);
         assertThat(recall(store.awaitTask("rm1"))).hasSize(1);

@@ -53,7 +53,8 @@ public final class CommandLineTool {
                 new ObjectVerifyCommand(session), new ObjectRepairCommand(session));
         group("repair", "Rebuilding of what is missing or damaged; it goes on by itself.", "objectio-cli repair status --watch",
                 "objectio-cli repair list --state unrepairable", new RepairStatusCommand(session), new RepairListCommand(session),
-                new RepairLostCommand(session), new RepairStartCommand(session), new RepairControlCommand.Pause(session),
+                new RepairLostCommand(session), new RepairStartCommand(session), new RepairControlCommand.Cancel(session),
+                new RepairControlCommand.Pause(session),
                 new RepairControlCommand.Resume(session),
                 new RepairControlCommand.Throttle(session));
         group("scrub", "Reading of all that the disks hold, to find what rots; by schedule, or by order.",

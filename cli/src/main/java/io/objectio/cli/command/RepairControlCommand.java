@@ -15,11 +15,11 @@ abstract class RepairControlCommand implements Callable<Integer> {
 
     RepairControlCommand(Session session) { this.session = session; }
 
-    abstract AdminRequest.RepairControl order();
+    abstract AdminRequest.OfRepair order();
 
     @Override
     public Integer call() throws CliFailure {
-        AdminRequest.RepairControl order = order();
+        AdminRequest.OfRepair order = order();
         return session.show(new RepairStatusView(session.ask(meta -> meta.ask(order, AdminResponse.RepairStatus.class)), false));
     }
 
@@ -51,5 +51,17 @@ abstract class RepairControlCommand implements Callable<Integer> {
 
         @Override
         AdminRequest.RepairControl order() { return new AdminRequest.RepairControl(RepairAction.THROTTLE, rate.bytesPerSecond()); }
+    }
+
+    @Command(name = "cancel", description = "Ends a pass that repair start began. What is known to be missing or damaged is repaired all the same.", footer = {
+            "", "Examples:", "  objectio-cli repair status", "  objectio-cli repair cancel 3"})
+    static final class Cancel extends RepairControlCommand {
+        @Parameters(paramLabel = "PASS", description = "Its number, as repair start and repair status show it.")
+        long pass;
+
+        Cancel(Session session) { super(session); }
+
+        @Override
+        AdminRequest.CancelRepair order() { return new AdminRequest.CancelRepair(pass); }
     }
 }

@@ -210,6 +210,9 @@ class RepairCommandsTest {
                         new AdminResponse.RepairStarted(5, "osd7 vdc"));
         assertThat(console.ask("repair", "start", "--bucket", "critical-data")).isZero();
         assertThat(console.out).startsWith("Started pass 3 over bucket critical-data\n");
+        console.store.answer(new AdminRequest.CancelRepair(3), status(0, 0, 0, Optional.empty(), "nothing to repair", 0));
+        assertThat(console.ask("repair", "cancel", "3")).isZero();
+        assertThat(console.out).startsWith("REPAIR STATUS\n");
         assertThat(console.ask("repair", "start", "--osd", "osd7")).isZero();
         assertThat(console.ask("repair", "start", "--osd", "osd7", "--disk", "vdc")).isZero();
         assertThat(console.ask("repair", "start", "--osd", "osd7", "--disk", "/dev/vdc")).isZero();

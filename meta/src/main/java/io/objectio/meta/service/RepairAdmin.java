@@ -1,5 +1,8 @@
 package io.objectio.meta.service;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.function.UnaryOperator;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
@@ -35,6 +38,7 @@ import java.util.function.Function;
 
 /** Repair as operators see it: its figures, its list, and what they tell it to do. Blocking: for virtual threads. */
 final class RepairAdmin {
+    private static final Logger log = LoggerFactory.getLogger(RepairAdmin.class);
     /** Less than a follower waits for the leader. */
     private static final Duration OBJECT_WITHIN = Duration.ofSeconds(110);
     private static final int TRIES = 5;
@@ -63,6 +67,7 @@ final class RepairAdmin {
                 reads.view(reader -> LostObjects.page(reader, cache.map(reader), desk.openFindings(reader), after)).join();
             case AdminRequest.RepairControl(var action, var bytesPerSecond) -> control(action, bytesPerSecond);
             case AdminRequest.StartRepair(var scope) -> start(scope);
+            case AdminRequest.CancelRepair(var pass) -> cancel(pass);
             case AdminRequest.RepairObject(var bucket, var key, var from) -> object(bucket, key, from);
         };
     }
@@ -112,11 +117,11 @@ final class RepairAdmin {
         if (bytesPerSecond < 0) {
             return new MetaResponse.Failed(MetaError.BAD_REQUEST, "a limit of " + bytesPerSecond + " bytes/s");
         }
-        return change(settings -> Optional.of(switch (action) {
+        return change(_ -> Optional.empty(), settings -> switch (action) {
             case PAUSE -> settings.withPaused(true);
             case RESUME -> settings.withPaused(false);
             case THROTTLE -> settings.withLimit(bytesPerSecond);
-        }), _ -> reads.view(this::status).join());
+        }, _ -> reads.view(this::status).join());
     }
 
     private Message start(RepairScope scope) {
@@ -125,14 +130,25 @@ final class RepairAdmin {
             return unknown.get();
         }
         String text = RepairPasses.text(scope);
-        return change(settings -> {
-            if (settings.passes().size() >= RepairSettings.MAX_PASSES) {
-                return Optional.empty();
-            }
+        Message full = new MetaResponse.Failed(MetaError.BUSY,
+                RepairSettings.MAX_PASSES + " repair passes are under way; wait for one to end, or: objectio-cli repair cancel PASS");
+        return change(settings -> Optional.of(full).filter(_ -> settings.passes().size() >= RepairSettings.MAX_PASSES), settings -> {
             List<RepairSettings.Pass> passes = new ArrayList<>(settings.passes());
             passes.add(new RepairSettings.Pass(settings.lastPass() + 1, text, "", 0, 0));
-            return Optional.of(settings.withPasses(settings.lastPass() + 1, passes));
+            return settings.withPasses(settings.lastPass() + 1, passes);
         }, settings -> new AdminResponse.RepairStarted(settings.lastPass(), text));
+    }
+
+    private Message cancel(long number) {
+        Message none = new MetaResponse.Failed(MetaError.BAD_REQUEST,
+                "no repair pass " + number + " is under way; objectio-cli repair status lists those that are");
+        return change(settings -> Optional.of(none).filter(_ -> settings.passes().stream().noneMatch(pass -> pass.number() == number)),
+                settings -> settings.withPasses(settings.lastPass(),
+                        settings.passes().stream().filter(pass -> pass.number() != number).toList()),
+                _ -> {
+                    log.info("repair pass cancelled pass={}", number);
+                    return reads.view(this::status).join();
+                });
     }
 
     private Optional<Message> unknown(MetaReader reader, RepairScope scope) {
@@ -150,16 +166,18 @@ final class RepairAdmin {
         };
     }
 
-    /** Changes the row of the state, once, and answers by what it wrote. Somebody else's change in between is looked at anew. */
-    private Message change(Function<RepairSettings, Optional<RepairSettings>> change, Function<RepairSettings, Message> done) {
+    /** Changes the row of the state, once, unless there is a refusal, and answers by what it wrote. Somebody else's change in between is looked at anew. */
+    private Message change(Function<RepairSettings, Optional<Message>> refusal, UnaryOperator<RepairSettings> change,
+            Function<RepairSettings, Message> done) {
         for (int attempt = 0; attempt < TRIES; attempt++) {
-            Optional<RepairSettings> wanted = change.apply(reads.view(MetaReader::repairSettings).join());
-            if (wanted.isEmpty()) {
-                return new MetaResponse.Failed(MetaError.BUSY,
-                        RepairSettings.MAX_PASSES + " repair passes are under way; wait for one to end");
+            RepairSettings present = reads.view(MetaReader::repairSettings).join();
+            Optional<Message> refused = refusal.apply(present);
+            if (refused.isPresent()) {
+                return refused.get();
             }
-            if (!(metaLog.submit(new Command.SetRepair(wanted.get())).join() instanceof MutationAnswer.Refused(var error, var message))) {
-                return done.apply(wanted.get());
+            RepairSettings wanted = change.apply(present);
+            if (!(metaLog.submit(new Command.SetRepair(wanted)).join() instanceof MutationAnswer.Refused(var error, var message))) {
+                return done.apply(wanted);
             }
             if (error != MetaError.STALE) {
                 return new MetaResponse.Failed(error, message);

@@ -17,7 +17,7 @@ public sealed interface AdminRequest extends Message {
             case ListOsds _,ListDisks _,GetMetaStatus _,GetClusterStatus _,VerifyObject _,VerifyFull _,ListUsers _,GetRepairStatus _ ->
                 false;
             case ListRepairs _,ListLostObjects _,RepairObject _,GetDrains _,GetTopology _,CheckStop _,GetGcStatus _ -> false;
-            case AddUser _,TestDiskFault _,RepairControl _,StartRepair _,UndrainDisks _,ResumeGc _,OfGroup _ -> true;
+            case AddUser _,TestDiskFault _,RepairControl _,StartRepair _,CancelRepair _,UndrainDisks _,ResumeGc _,OfGroup _ -> true;
             case Reconcile order -> !order.dryRun();
             case FailDisk order -> !order.dryRun();
             case InitDisk order -> !order.dryRun();
@@ -122,6 +122,9 @@ public sealed interface AdminRequest extends Message {
 
     /** Begins a pass that reads every shard of the scope and repairs what is not good. Answer: RepairStarted, or Failed NO_SUCH_... */
     record StartRepair(RepairScope scope) implements OfRepair {}
+
+    /** Ends a pass where it is; what is known to be missing or damaged is repaired all the same. Answer: RepairStatus, or Failed BAD_REQUEST. */
+    record CancelRepair(long pass) implements OfRepair {}
 
     /** What a pass goes over. */
     sealed interface RepairScope {

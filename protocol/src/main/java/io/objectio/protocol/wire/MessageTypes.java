@@ -140,6 +140,7 @@ final class MessageTypes {
     static final int GET_TOPOLOGY = 0x0575;
     static final int CHECK_STOP = 0x0576;
     static final int CONTROL_REBALANCE = 0x0577;
+    static final int CANCEL_REPAIR = 0x0578;
 
     static final int ADD_PEER = 0x0561;
     static final int REMOVE_PEER = 0x0562;

@@ -1,5 +1,6 @@
 package io.objectio.protocol.wire;
 
+import io.objectio.protocol.admin.AdminRequest.CancelRepair;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
@@ -44,6 +45,7 @@ final class RepairAdminCodecs {
             case ListLostObjects _ -> MessageTypes.LIST_LOST_OBJECTS;
             case RepairControl _ -> MessageTypes.REPAIR_CONTROL;
             case StartRepair _ -> MessageTypes.START_REPAIR;
+            case CancelRepair _ -> MessageTypes.CANCEL_REPAIR;
             case RepairObject _ -> MessageTypes.REPAIR_OBJECT;
         };
     }
@@ -69,6 +71,7 @@ final class RepairAdminCodecs {
                 out.i64(bytesPerSecond);
             }
             case StartRepair(var scope) -> putScope(out, scope);
+            case CancelRepair(var pass) -> out.i64(pass);
             case RepairObject(var bucket, var key, var from) -> out.text(bucket).text(key).optional(from, AdminCodecs::putCursor);
         }
     }
@@ -87,6 +90,7 @@ final class RepairAdminCodecs {
                 yield Optional.of(new RepairControl(action, in.i64()));
             }
             case MessageTypes.START_REPAIR -> Optional.of(new StartRepair(getScope(in)));
+            case MessageTypes.CANCEL_REPAIR -> Optional.of(new CancelRepair(in.i64()));
             case MessageTypes.REPAIR_OBJECT -> {
                 String bucket = in.text();
                 String key = in.text();

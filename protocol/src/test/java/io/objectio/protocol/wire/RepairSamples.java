@@ -58,7 +58,7 @@ final class RepairSamples {
                 new MetaResponse.FindingsTaken(1), new AdminRequest.GetRepairStatus(),
                 new AdminRequest.ListRepairs(Optional.of(AdminResponse.RepairState.UNREPAIRABLE), "after", 100),
                 new AdminRequest.RepairControl(AdminRequest.RepairAction.THROTTLE, 1 << 20),
-                new AdminRequest.StartRepair(new AdminRequest.RepairScope.OfBucket("photos")),
+                new AdminRequest.StartRepair(new AdminRequest.RepairScope.OfBucket("photos")), new AdminRequest.CancelRepair(7),
                 new AdminRequest.RepairObject("photos", "a", Optional.of(new ObjectCursor(new InstanceId(1, 2), 3, 5, 1))),
                 new AdminResponse.RepairStatus(true, 1 << 20, 5432, 100, 2100, Optional.of(6300L), "paused by an operator",
                         List.of(1_203_441L, 5432L, 0L), 1, 2, 3, 4, 5, 1, 1 << 20, 16,
