@@ -31,7 +31,6 @@ import java.util.function.Supplier;
  */
 public final class OsdHandler implements RpcHandler {
     static final int MAX_VERIFY = 256;
-    static final int MAX_DELETE = 1000;
 
     private final Disks disks;
     private final CellWrites writes;
@@ -66,10 +65,9 @@ public final class OsdHandler implements RpcHandler {
             request.payload().release();
             return failed(RpcException.Code.UNSUPPORTED, "an OSD does not know " + request.getClass().getSimpleName());
         }
-        Optional<String> forbidden = forbidden(asked, peer);
-        if (forbidden.isPresent()) {
+        if (!OsdPermissions.allowed(asked, peer.role())) {
             request.payload().release();
-            return failed(RpcException.Code.REFUSED, forbidden.get());
+            return failed(RpcException.Code.REFUSED, request.getClass().getSimpleName() + " is not for " + peer.role() + " " + peer.name());
         }
         if (asked instanceof OsdRequest.ControlDisk order) {
             return services.control().control(order).thenApply(response -> response);
@@ -106,9 +104,6 @@ public final class OsdHandler implements RpcHandler {
             case OsdRequest.VerifyShards(_, var shards) -> shards.isEmpty() || shards.size() > MAX_VERIFY
                     ? done(badCount("VerifyShards", shards.size(), MAX_VERIFY))
                     : verifier.verify(store, shards);
-            case OsdRequest.DeleteShards(_, var shards) -> shards.isEmpty() || shards.size() > MAX_DELETE
-                    ? done(badCount("DeleteShards", shards.size(), MAX_DELETE))
-                    : store.delete(shards).thenApply(Reasons::of);
             case OsdRequest.ListShards(_, var after, var limit, var lookAtFiles) -> {
                 if (limit < 1 || limit > InventoryPage.MAX_LIMIT) {
                     yield done(badCount("ListShards", limit, InventoryPage.MAX_LIMIT));
@@ -164,28 +159,6 @@ public final class OsdHandler implements RpcHandler {
 
     private static Refused badCount(String what, int count, int max) {
         return new Refused(Reason.BAD_REQUEST, what + " takes 1 to " + max + ", not " + count);
-    }
-
-    /** Nobody outside the cluster asks an OSD anything, and a gateway neither deletes shards nor makes them anew (DESIGN 7). */
-    private static Optional<String> forbidden(OsdRequest request, RpcPeer peer) {
-        boolean allowed = switch (peer.role()) {
-            case CLIENT -> false;
-            case GATEWAY -> switch (request) {
-                case WriteCell _,OsdRequest.AbandonShard _,ReadCell _,OsdRequest.VerifyShards _,OsdRequest.ListShards _,OsdRequest.DescribeShard _ ->
-                    true;
-                case OsdRequest.DeleteShards _,OsdRequest.RebuildShards _,OsdRequest.ControlDisk _,OsdRequest.ArmFault _,OsdRequest.ControlScrub _,OsdRequest.ReadShards _,OsdRequest.SumBlob _,OsdRequest.GetGeneration _,OsdRequest.Glance _ ->
-                    false;
-            };
-            case OSD, REPAIR -> !ofMeta(request);
-            case META -> true;
-        };
-        return allowed
-                ? Optional.empty()
-                : Optional.of(request.getClass().getSimpleName() + " is not for " + peer.role() + " " + peer.name());
-    }
-
-    private static boolean ofMeta(OsdRequest request) {
-        return request instanceof OsdRequest.ControlDisk || request instanceof OsdRequest.ArmFault;
     }
 
     @Override

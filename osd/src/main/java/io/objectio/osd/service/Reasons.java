@@ -1,7 +1,6 @@
 package io.objectio.osd.service;
 
 import io.objectio.osd.disk.DiskState;
-import io.objectio.osd.store.DeleteResult;
 import io.objectio.osd.store.ShardLookup;
 import io.objectio.osd.store.ShardRead;
 import io.objectio.osd.store.ShardVerification;
@@ -96,22 +95,5 @@ public final class Reasons {
                 new ShardCheck.Unreadable(shard, "disk is " + state + ": " + cause);
             case ShardVerification.Busy(var shard) -> new ShardCheck.Unreadable(shard, "the read queue is full");
         };
-    }
-
-    /** All must be gone for the request to have been done; else the first that is not says why. */
-    static OsdResponse of(java.util.List<DeleteResult> results) {
-        for (DeleteResult result : results) {
-            switch (result) {
-                case DeleteResult.Deleted _ -> {
-                }
-                case DeleteResult.Busy(var shard) -> {
-                    return new Refused(Reason.BUSY, "the queue is full, " + shard + " and perhaps others were not deleted");
-                }
-                case DeleteResult.Unavailable(_, var state, var cause) -> {
-                    return unavailable(state, cause);
-                }
-            }
-        }
-        return new OsdResponse.Deleted(results.size());
     }
 }

@@ -282,9 +282,11 @@ final class RebuildFixture {
     OsdResponse ask(int node, RebuildBlob... blobs) throws Exception { return get(send(node, List.of(blobs))); }
 
     CompletableFuture<OsdResponse> send(int node, List<RebuildBlob> blobs) {
-        OsdRequest request = new OsdRequest.RebuildShards(nodes.get(node).disk(), blobs);
-        return nodes.get(node).handler.handle(request, new RpcPeer(RpcPeer.Role.REPAIR, "repair1", 1)).toCompletableFuture()
-                .thenApply(OsdResponse.class::cast);
+        return send(node, new OsdRequest.RebuildShards(nodes.get(node).disk(), blobs), new RpcPeer(RpcPeer.Role.REPAIR, "repair1", 1));
+    }
+
+    CompletableFuture<OsdResponse> send(int node, OsdRequest request, RpcPeer from) {
+        return nodes.get(node).handler.handle(request, from).toCompletableFuture().thenApply(OsdResponse.class::cast);
     }
 
     RebuildResult one(int node, RebuildBlob blob) throws Exception {

@@ -1,5 +1,6 @@
 package io.objectio.osd.rebuild;
 
+import io.objectio.protocol.rpc.RpcPeer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.buffer.Bytes;
@@ -13,7 +14,6 @@ import io.objectio.protocol.osd.RebuildBlob;
 import io.objectio.protocol.rpc.Message;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -39,9 +39,9 @@ class SumBlobTest {
     private Message sum(Blob blob, long length, List<Run> runs) throws Exception {
         List<RebuildBlob.Place> places = IntStream.range(0, 6)
                 .mapToObj(i -> new RebuildBlob.Place(i, fixture.nodes.get(i).disk(), fixture.nodes.get(i).address())).toList();
-        return fixture.nodes.get(7).rpc
-                .call(fixture.nodes.get(2).address(), new OsdRequest.SumBlob(fixture.nodes.get(2).disk(), RebuildFixture.PG,
-                        blob.id(), RebuildFixture.SCHEME, length, places, runs), Duration.ofSeconds(20))
+        return fixture
+                .send(2, new OsdRequest.SumBlob(fixture.nodes.get(2).disk(), RebuildFixture.PG, blob.id(), RebuildFixture.SCHEME, length,
+                        places, runs), new RpcPeer(RpcPeer.Role.META, "meta1", 1))
                 .get(30, TimeUnit.SECONDS);
     }
 

@@ -24,7 +24,6 @@ import io.objectio.common.id.ShardId;
 import io.objectio.common.time.ManualTime;
 import io.objectio.common.time.RandomSource;
 import io.objectio.osd.disk.DiskState;
-import io.objectio.osd.store.DeleteResult;
 import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.WriteResult;
 import io.objectio.protocol.meta.MetaRequest;
@@ -399,19 +398,6 @@ class OsdHandlerTest {
     }
 
     @Test
-    @DisplayName("R21: deletes any number of times; a partial deletion is not reported as done")
-    void deletes() {
-        ask(cell(shard(1), bytes(10), 0, 10, EPOCH), GATEWAY);
-        assertThat(ask(new OsdRequest.DeleteShards(DISK, List.of(shard(1), shard(2))), META)).isEqualTo(new OsdResponse.Deleted(2));
-        assertThat(ask(new OsdRequest.DeleteShards(DISK, List.of(shard(1))), META)).isEqualTo(new OsdResponse.Deleted(1));
-        store.deletion = Optional
-                .of(shard -> shard.equals(shard(2)) ? new DeleteResult.Busy(shard) : new DeleteResult.Deleted(shard, true));
-        refused(ask(new OsdRequest.DeleteShards(DISK, List.of(shard(1), shard(2))), META), Reason.BUSY);
-        store.deletion = Optional.of(shard -> new DeleteResult.Unavailable(shard, DiskState.FAILED, "EIO"));
-        refused(ask(new OsdRequest.DeleteShards(DISK, List.of(shard(1))), META), Reason.DISK_FAILED);
-    }
-
-    @Test
     void listsPagesWithoutWhatIsInQuarantine() {
         for (int blob = 1; blob <= 5; blob++) {
             ask(cell(shard(blob), bytes(10 + blob), 0, 10 + blob, EPOCH), GATEWAY);
@@ -442,16 +428,18 @@ class OsdHandlerTest {
     }
 
     @Test
-    @DisplayName("D18: clients ask an OSD nothing, gateways delete nothing")
+    @DisplayName("D18: clients ask an OSD nothing, and daemons no more than their work needs")
     void refusesRolesThatMayNotAsk() {
         byte[] all = bytes(10);
         for (OsdRequest request : Arrays.asList(cell(shard(1), all, 0, 10, EPOCH), new OsdRequest.ReadCell(DISK, shard(1), 0, 10),
                 new OsdRequest.ListShards(DISK, Optional.empty(), 10, true))) {
             assertRefused(request, new RpcPeer(RpcPeer.Role.CLIENT, "AK", 5));
         }
-        assertRefused(new OsdRequest.DeleteShards(DISK, List.of(shard(1))), GATEWAY);
-        assertRefused(new OsdRequest.RebuildShards(DISK, List.of()), GATEWAY);
-        assertRefused(new OsdRequest.ControlScrub(DISK, OsdRequest.ScrubOrder.STATUS), GATEWAY);
+        RpcPeer repair = new RpcPeer(RpcPeer.Role.REPAIR, "repair1", 6);
+        RpcPeer osd = new RpcPeer(RpcPeer.Role.OSD, "osd2", 7);
+        List.of(GATEWAY, osd).forEach(peer -> assertRefused(new OsdRequest.RebuildShards(DISK, List.of()), peer));
+        List.of(GATEWAY, osd, repair).forEach(peer -> assertRefused(new OsdRequest.ControlScrub(DISK, OsdRequest.ScrubOrder.STOP), peer));
+        assertRefused(new OsdRequest.ReadCell(DISK, shard(1), 0, 10), repair);
         assertThat(store.shards).isEmpty();
     }
 

@@ -60,11 +60,6 @@ public sealed interface OsdRequest extends Message {
         public VerifyShards { shards = List.copyOf(shards); }
     }
 
-    /** Deletes condemned shards. Any number of times; an absent shard counts as deleted. */
-    record DeleteShards(DiskId disk, List<ShardId> shards) implements OsdRequest {
-        public DeleteShards { shards = List.copyOf(shards); }
-    }
-
     /**
      * A page of the inventory in order of shard id, behind after.
      *

@@ -58,8 +58,6 @@ public sealed interface OsdResponse extends Message {
         public Verified { checks = List.copyOf(checks); }
     }
 
-    record Deleted(int count) implements OsdResponse {}
-
     record ShardPage(List<ShardEntry> shards, boolean more) implements OsdResponse {
         public ShardPage { shards = List.copyOf(shards); }
     }

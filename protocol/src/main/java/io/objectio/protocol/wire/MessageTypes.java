@@ -14,7 +14,6 @@ final class MessageTypes {
     static final int ABANDON_SHARD = 0x0102;
     static final int READ_CELL = 0x0103;
     static final int VERIFY_SHARDS = 0x0104;
-    static final int DELETE_SHARDS = 0x0105;
     static final int LIST_SHARDS = 0x0107;
     static final int CONTROL_DISK = 0x0147;
 
@@ -32,7 +31,6 @@ final class MessageTypes {
     static final int ABANDONED = 0x0203;
     static final int CELL_DATA = 0x024c;
     static final int VERIFIED = 0x0205;
-    static final int DELETED = 0x0206;
     static final int SHARD_PAGE = 0x0207;
     static final int OSD_REFUSED = 0x0208;
     static final int DISK_CONTROLLED = 0x0249;

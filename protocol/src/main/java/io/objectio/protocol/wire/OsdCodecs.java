@@ -9,7 +9,6 @@ import io.objectio.common.id.ShardId;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdRequest.AbandonShard;
 import io.objectio.protocol.osd.OsdRequest.ControlDisk;
-import io.objectio.protocol.osd.OsdRequest.DeleteShards;
 import io.objectio.protocol.osd.OsdRequest.ListShards;
 import io.objectio.protocol.osd.OsdRequest.ReadCell;
 import io.objectio.protocol.osd.OsdRequest.Seal;
@@ -19,7 +18,6 @@ import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Abandoned;
 import io.objectio.protocol.osd.OsdResponse.CellData;
 import io.objectio.protocol.osd.OsdResponse.CellReceived;
-import io.objectio.protocol.osd.OsdResponse.Deleted;
 import io.objectio.protocol.osd.OsdResponse.DiskControlled;
 import io.objectio.protocol.osd.OsdResponse.Refused;
 import io.objectio.protocol.osd.OsdResponse.ShardCheck;
@@ -47,7 +45,6 @@ final class OsdCodecs {
             case AbandonShard _ -> MessageTypes.ABANDON_SHARD;
             case ReadCell _ -> MessageTypes.READ_CELL;
             case VerifyShards _ -> MessageTypes.VERIFY_SHARDS;
-            case DeleteShards _ -> MessageTypes.DELETE_SHARDS;
             case ListShards _ -> MessageTypes.LIST_SHARDS;
             case ControlDisk _ -> MessageTypes.CONTROL_DISK;
             case OsdRequest.ArmFault _ -> MessageTypes.ARM_FAULT;
@@ -72,7 +69,6 @@ final class OsdCodecs {
             case AbandonShard(_, var shard) -> out.shard(shard);
             case ReadCell(_, var shard, var offset, var length) -> out.shard(shard).i64(offset).i32(length);
             case VerifyShards(_, var shards) -> out.list(shards, FieldWriter::shard);
-            case DeleteShards(_, var shards) -> out.list(shards, FieldWriter::shard);
             case ListShards(_, var after, var limit, var lookAtFiles) ->
                 out.optional(after, FieldWriter::shard).i32(limit).bool(lookAtFiles);
             case ControlDisk(_, var path, var action, var incarnation, var force, var dryRun) -> {
@@ -111,10 +107,6 @@ final class OsdCodecs {
             case MessageTypes.VERIFY_SHARDS -> {
                 DiskId disk = Fields.getDisk(in);
                 yield Optional.of(new VerifyShards(disk, in.list(FieldReader::shard)));
-            }
-            case MessageTypes.DELETE_SHARDS -> {
-                DiskId disk = Fields.getDisk(in);
-                yield Optional.of(new DeleteShards(disk, in.list(FieldReader::shard)));
             }
             case MessageTypes.LIST_SHARDS -> {
                 DiskId disk = Fields.getDisk(in);
@@ -188,7 +180,6 @@ final class OsdCodecs {
             case Abandoned _ -> MessageTypes.ABANDONED;
             case CellData _ -> MessageTypes.CELL_DATA;
             case Verified _ -> MessageTypes.VERIFIED;
-            case Deleted _ -> MessageTypes.DELETED;
             case ShardPage _ -> MessageTypes.SHARD_PAGE;
             case Refused _ -> MessageTypes.OSD_REFUSED;
             case DiskControlled _ -> MessageTypes.DISK_CONTROLLED;
@@ -208,7 +199,6 @@ final class OsdCodecs {
             }
             case CellData(var shardCrc, var granuleCrcs, _, _) -> out.i32(shardCrc).crcs(granuleCrcs);
             case Verified(var checks) -> out.list(checks, OsdCodecs::putCheck);
-            case Deleted(var count) -> out.i32(count);
             case ShardPage(var shards, var more) -> out.list(shards, OsdCodecs::putEntry).bool(more);
             case Refused(var reason, var message) -> {
                 Fields.putEnum(out, reason);
@@ -244,7 +234,6 @@ final class OsdCodecs {
             case MessageTypes.ABANDONED -> Optional.of(new Abandoned());
             case MessageTypes.CELL_DATA -> Optional.of(new CellData(in.i32(), in.crcs(), payload));
             case MessageTypes.VERIFIED -> Optional.of(new Verified(in.list(OsdCodecs::getCheck)));
-            case MessageTypes.DELETED -> Optional.of(new Deleted(in.i32()));
             case MessageTypes.SHARD_PAGE -> {
                 List<ShardEntry> shards = in.list(OsdCodecs::getEntry);
                 yield Optional.of(new ShardPage(shards, in.bool()));

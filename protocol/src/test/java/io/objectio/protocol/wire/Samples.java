@@ -142,7 +142,7 @@ final class Samples {
         Optional<OsdRequest.Seal> seal = Optional.of(new OsdRequest.Seal(0xcafebabe, Bytes.of(new byte[]{9, 8, 7})));
         return List.of(new OsdRequest.WriteCell(DISK, SHARD, Epoch.of(1, 5), 1 << 20, 256 << 10, CrcList.of(7), seal, payload()),
                 new OsdRequest.AbandonShard(DISK, SHARD), new OsdRequest.ReadCell(DISK, SHARD, 65536, 1000),
-                new OsdRequest.VerifyShards(DISK, List.of(SHARD)), new OsdRequest.DeleteShards(DISK, List.of(SHARD, SHARD)),
+                new OsdRequest.VerifyShards(DISK, List.of(SHARD)),
                 new OsdRequest.ListShards(DISK, Optional.of(SHARD), 1000, true), new OsdRequest.DescribeShard(DISK, SHARD),
                 new OsdRequest.SumBlob(DISK, SHARD.pg(), SHARD.blob(), CodingScheme.RS_4_2, 4096,
                         List.of(new RebuildBlob.Place(3, DISK, "osd1:9200")), List.of(new OsdRequest.SumBlob.Run(1, 2))),
@@ -155,7 +155,7 @@ final class Samples {
                 new OsdResponse.Verified(
                         List.of(new OsdResponse.ShardCheck.Intact(SHARD, 100, 1), new OsdResponse.ShardCheck.Corrupt(SHARD, 1, 2),
                                 new OsdResponse.ShardCheck.Missing(SHARD), new OsdResponse.ShardCheck.Unreadable(SHARD, "I/O error"))),
-                new OsdResponse.Deleted(3), new OsdResponse.ShardPage(List.of(new OsdResponse.ShardEntry(SHARD, 4096, -2)), true),
+                new OsdResponse.ShardPage(List.of(new OsdResponse.ShardEntry(SHARD, 4096, -2)), true),
                 new OsdResponse.Refused(OsdResponse.Reason.STALE_EPOCH, "epoch 1.4 is older than 1.5"),
                 new OsdRequest.ControlScrub(DISK, OsdRequest.ScrubOrder.STOP),
                 new OsdResponse.ScrubIs(SCRUB),

@@ -88,14 +88,17 @@ class MemoryRpcTest {
 
     @Test
     void reachesTheNextLifeOfAServer() throws Exception {
-        MemoryNetwork.Registration first = network.serve("osd1", (_, _) -> CompletableFuture.completedFuture(new OsdResponse.Deleted(1)),
+        MemoryNetwork.Registration first = network.serve("osd1",
+                (_, _) -> CompletableFuture.completedFuture(new OsdResponse.GenerationIs(1)),
                 Runnable::run, 1);
-        assertThat(rpc.call(first.address(), new OsdRequest.AbandonShard(DISK, SHARD), SECOND).get()).isEqualTo(new OsdResponse.Deleted(1));
+        assertThat(rpc.call(first.address(), new OsdRequest.AbandonShard(DISK, SHARD), SECOND).get())
+                .isEqualTo(new OsdResponse.GenerationIs(1));
         first.close();
         assertThat(codeOf(rpc.call("local:osd1", new OsdRequest.AbandonShard(DISK, SHARD), SECOND)))
                 .isEqualTo(RpcException.Code.UNREACHABLE);
-        serve((_, _) -> CompletableFuture.completedFuture(new OsdResponse.Deleted(2)));
-        assertThat(rpc.call("local:osd1", new OsdRequest.AbandonShard(DISK, SHARD), SECOND).get()).isEqualTo(new OsdResponse.Deleted(2));
+        serve((_, _) -> CompletableFuture.completedFuture(new OsdResponse.GenerationIs(2)));
+        assertThat(rpc.call("local:osd1", new OsdRequest.AbandonShard(DISK, SHARD), SECOND).get())
+                .isEqualTo(new OsdResponse.GenerationIs(2));
     }
 
     @Test

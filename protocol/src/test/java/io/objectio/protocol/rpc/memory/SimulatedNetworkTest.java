@@ -35,19 +35,19 @@ class SimulatedNetworkTest {
 
     @Test
     void deliversOneMessageAStep() {
-        network.serve("osd1:9200", (_, _) -> CompletableFuture.completedFuture(new OsdResponse.Deleted(1)));
+        network.serve("osd1:9200", (_, _) -> CompletableFuture.completedFuture(new OsdResponse.GenerationIs(1)));
         CompletableFuture<Message> call = rpc.call("osd1:9200", REQUEST, SECOND);
         assertThat(network.step()).isTrue();
         assertThat(call).isNotDone();
         assertThat(network.step()).isTrue();
-        assertThat(call).isCompletedWithValue(new OsdResponse.Deleted(1));
+        assertThat(call).isCompletedWithValue(new OsdResponse.GenerationIs(1));
         assertThat(network.step()).isFalse();
     }
 
     @Test
     void losesMessagesSoThatTheCallEndsAtItsDeadline() {
         network.weather(new SimulatedNetwork.Weather(1000, 0, 1, 1));
-        network.serve("osd1:9200", (_, _) -> CompletableFuture.completedFuture(new OsdResponse.Deleted(1)));
+        network.serve("osd1:9200", (_, _) -> CompletableFuture.completedFuture(new OsdResponse.GenerationIs(1)));
         CompletableFuture<Message> call = rpc.call("osd1:9200", REQUEST, SECOND);
         assertThat(network.step()).isFalse();
         time.advance(SECOND);
@@ -82,7 +82,7 @@ class SimulatedNetworkTest {
         network.step();
         network.crash("osd1:9200");
         assertThat(codeOf(call)).isEqualTo(RpcException.Code.CONNECTION_LOST);
-        answer.complete(new OsdResponse.Deleted(1));
+        answer.complete(new OsdResponse.GenerationIs(1));
         assertThat(network.inFlight()).isZero();
         assertThat(codeOf(rpc.call("osd1:9200", REQUEST, SECOND))).isEqualTo(RpcException.Code.UNREACHABLE);
     }
@@ -97,7 +97,7 @@ class SimulatedNetworkTest {
         List<String> trace = new ArrayList<>();
         network.serve("m", (request, _) -> {
             trace.add(time.nanos() + " " + request);
-            return CompletableFuture.completedFuture(new OsdResponse.Deleted(1));
+            return CompletableFuture.completedFuture(new OsdResponse.GenerationIs(1));
         });
         Rpc rpc = network.client(RpcPeer.Role.GATEWAY, "gw1");
         List<CompletableFuture<Message>> calls = new ArrayList<>();

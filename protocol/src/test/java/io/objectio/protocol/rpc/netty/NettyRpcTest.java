@@ -54,7 +54,7 @@ class NettyRpcTest {
         return (request, _) -> switch (request) {
             case OsdRequest.WriteCell write -> CompletableFuture
                     .supplyAsync(() -> new OsdResponse.CellData(0, CrcList.of(write.data().length()), write.data()), executor);
-            default -> CompletableFuture.completedFuture(new OsdResponse.Deleted(1));
+            default -> CompletableFuture.completedFuture(new OsdResponse.GenerationIs(1));
         };
     }
 
@@ -254,7 +254,7 @@ class NettyRpcTest {
         CountDownLatch arrived = new CountDownLatch(1);
         NettyRpcServer server = cluster.serve((request, _) -> {
             if (request instanceof AdminRequest.ListOsds) {
-                return CompletableFuture.completedFuture(new OsdResponse.Deleted(1));
+                return CompletableFuture.completedFuture(new OsdResponse.GenerationIs(1));
             }
             request.payload().release();
             arrived.countDown();
@@ -268,7 +268,8 @@ class NettyRpcTest {
         assertThat(codeOf(call)).isEqualTo(RpcException.Code.DEADLINE);
         late.complete(new OsdResponse.CellData(0, CrcList.empty(), cluster.payload(50_000, 1)));
         // the next answer on the same connection comes behind the late one
-        assertThat(get(rpc.call(LoopbackCluster.address(server), new AdminRequest.ListOsds(), LONG))).isEqualTo(new OsdResponse.Deleted(1));
+        assertThat(get(rpc.call(LoopbackCluster.address(server), new AdminRequest.ListOsds(), LONG)))
+                .isEqualTo(new OsdResponse.GenerationIs(1));
     }
 
     @Test
@@ -281,8 +282,8 @@ class NettyRpcTest {
         CompletableFuture<Message> third = rpc.call(LoopbackCluster.address(server), new AdminRequest.ListOsds(), LONG);
         assertThat(LoopbackCluster.failure(third)).hasMessageContaining("2 calls wait");
         assertThat(LoopbackCluster.failure(second)).hasMessageContaining("all 1 places");
-        held.complete(new OsdResponse.Deleted(1));
-        assertThat(get(first)).isEqualTo(new OsdResponse.Deleted(1));
+        held.complete(new OsdResponse.GenerationIs(1));
+        assertThat(get(first)).isEqualTo(new OsdResponse.GenerationIs(1));
     }
 
     @Test
@@ -290,7 +291,7 @@ class NettyRpcTest {
         NettyRpcServer server = cluster.serve(new RpcHandler() {
             @Override
             public CompletableFuture<Message> handle(Message request, RpcPeer peer) {
-                return isVital(request) ? CompletableFuture.completedFuture(new OsdResponse.Deleted(1)) : new CompletableFuture<>();
+                return isVital(request) ? CompletableFuture.completedFuture(new OsdResponse.GenerationIs(1)) : new CompletableFuture<>();
             }
 
             @Override
@@ -300,7 +301,7 @@ class NettyRpcTest {
         CompletableFuture<Message> held = rpc.call(LoopbackCluster.address(server), new AdminRequest.ListOsds(), LONG);
 
         assertThat(get(rpc.call(LoopbackCluster.address(server), new AdminRequest.ListUsers(), LONG)))
-                .isEqualTo(new OsdResponse.Deleted(1));
+                .isEqualTo(new OsdResponse.GenerationIs(1));
         assertThat(held).isNotDone();
     }
 

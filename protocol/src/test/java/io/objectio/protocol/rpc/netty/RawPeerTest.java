@@ -60,7 +60,7 @@ class RawPeerTest {
             request.payload().release();
             return CompletableFuture.completedFuture(request instanceof OsdRequest.ReadCell read
                     ? new OsdResponse.CellData(0, CrcList.empty(), cluster.payload(read.length(), (int) read.offset()))
-                    : new OsdResponse.Deleted(1));
+                    : new OsdResponse.GenerationIs(1));
         };
         try {
             return cluster.serve(handler, config);
@@ -177,7 +177,7 @@ class RawPeerTest {
         try (Raw first = new Raw().shake(); Raw second = new Raw()) {
             assertThat(second.endsWithoutAWord()).isTrue();
             first.send(frame(new AdminRequest.ListOsds(), 1));
-            assertThat(first.receive()).isInstanceOf(OsdResponse.Deleted.class);
+            assertThat(first.receive()).isInstanceOf(OsdResponse.GenerationIs.class);
         }
     }
 
@@ -192,7 +192,7 @@ class RawPeerTest {
             assertThat(raw.receive()).isInstanceOfSatisfying(ControlMessage.Failure.class,
                     failure -> assertThat(failure.code()).isEqualTo(RpcException.Code.UNSUPPORTED));
             raw.send(frame(new AdminRequest.ListOsds(), 6));
-            assertThat(raw.receive()).isInstanceOf(OsdResponse.Deleted.class);
+            assertThat(raw.receive()).isInstanceOf(OsdResponse.GenerationIs.class);
         }
     }
 
@@ -227,7 +227,7 @@ class RawPeerTest {
                 at += piece;
             }
             for (int i = 0; i < frames; i++) {
-                assertThat(raw.receive()).isInstanceOf(OsdResponse.Deleted.class);
+                assertThat(raw.receive()).isInstanceOf(OsdResponse.GenerationIs.class);
             }
         }
         assertThat(handled).hasValue(frames);
@@ -240,7 +240,7 @@ class RawPeerTest {
             raw.out.write(whole);
             raw.out.write(whole, 0, whole.length / 2);
             raw.out.flush();
-            assertThat(raw.receive()).isInstanceOf(OsdResponse.Deleted.class);
+            assertThat(raw.receive()).isInstanceOf(OsdResponse.GenerationIs.class);
         }
         assertThat(handled).hasValue(1);
     }
@@ -291,7 +291,7 @@ class RawPeerTest {
         }
         try (Raw raw = new Raw().shake()) {
             raw.send(frame(new AdminRequest.ListOsds(), 1));
-            assertThat(raw.receive()).isInstanceOf(OsdResponse.Deleted.class);
+            assertThat(raw.receive()).isInstanceOf(OsdResponse.GenerationIs.class);
         }
     }
 }

@@ -100,8 +100,8 @@ class RawServerTest {
         CompletableFuture<Message> second = rpc.call(address(), new AdminRequest.VerifyObject("b", "second", Optional.empty()), LONG);
         try (Socket socket = listener.accept()) {
             assertThat(receive(shake(socket))).isEqualTo(new AdminRequest.VerifyObject("b", "second", Optional.empty()));
-            socket.getOutputStream().write(Frames.response(new OsdResponse.Deleted(2), 1).head());
-            assertThat(LoopbackCluster.get(second)).isEqualTo(new OsdResponse.Deleted(2));
+            socket.getOutputStream().write(Frames.response(new OsdResponse.GenerationIs(2), 1).head());
+            assertThat(LoopbackCluster.get(second)).isEqualTo(new OsdResponse.GenerationIs(2));
         }
     }
 

@@ -24,7 +24,7 @@ class ServerCloseTest {
     void endsWhileConnectionsAreAcceptedAndChangeTheirLoop() throws Exception {
         try (LoopbackCluster cluster = new LoopbackCluster(); NettyTransport background = cluster.transport.startBackground(2)) {
             for (int round = 0; round < ROUNDS; round++) {
-                NettyRpcServer server = cluster.serve((_, _) -> CompletableFuture.completedFuture(new OsdResponse.Deleted(1)));
+                NettyRpcServer server = cluster.serve((_, _) -> CompletableFuture.completedFuture(new OsdResponse.GenerationIs(1)));
                 server.serveInBackground(RpcPeer.Role.OSD, background);
                 String address = LoopbackCluster.address(server);
                 List<Rpc> callers = Stream.generate(() -> cluster.client(OSD, LoopbackCluster.SECRET, ClientConfig.DEFAULT)).limit(CALLERS)

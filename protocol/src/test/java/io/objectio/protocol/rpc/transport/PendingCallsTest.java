@@ -45,7 +45,7 @@ class PendingCallsTest {
     void setsOneTimerForManyCallsThatAreAnsweredInTime() throws Exception {
         for (int i = 0; i < 10_000; i++) {
             PendingCalls.Waiting call = calls.open(Duration.ofSeconds(30));
-            calls.answer(call.requestId(), new OsdResponse.Deleted(i));
+            calls.answer(call.requestId(), new OsdResponse.GenerationIs(i));
             time.advance(Duration.ofMillis(1));
         }
         int timers = 0;
@@ -62,7 +62,7 @@ class PendingCallsTest {
         calls.open(Duration.ofSeconds(1));
         assertThatThrownBy(() -> calls.open(Duration.ofSeconds(1)))
                 .isInstanceOfSatisfying(RpcException.class, e -> assertThat(e.code()).isEqualTo(RpcException.Code.BUSY));
-        calls.answer(first.requestId(), new OsdResponse.Deleted(1));
+        calls.answer(first.requestId(), new OsdResponse.GenerationIs(1));
         assertThat(calls.open(Duration.ofSeconds(1)).future()).isNotDone();
     }
 
