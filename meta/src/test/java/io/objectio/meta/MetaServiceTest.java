@@ -221,9 +221,11 @@ class MetaServiceTest {
             assertRefused(askAs(node, RpcPeer.Role.CLIENT, jane.accessKey(), new AdminRequest.GetMetaStatus()));
             assertRefused(askAs(node, RpcPeer.Role.CLIENT, "NOBODY", new AdminRequest.ListUsers()));
             assertRefused(askAs(node, RpcPeer.Role.CLIENT, root.accessKey(), new MetaRequest.GetBucket("photos")));
-            assertRefused(askAs(node, RpcPeer.Role.OSD, "osd1", new MetaRequest.GetAccounts(-1, 0)));
-            assertRefused(askAs(node, RpcPeer.Role.OSD, "osd1",
-                    new MetaRequest.Submit(SessionId.NONE, 0, 0, new Mutation.PutAccount(jane))));
+            for (RpcPeer.Role role : List.of(RpcPeer.Role.OSD, RpcPeer.Role.REPAIR)) {
+                assertRefused(askAs(node, role, "node1", new MetaRequest.GetAccounts(-1, 0)));
+                assertRefused(askAs(node, role, "node1", new MetaRequest.Submit(SessionId.NONE, 0, 0, new Mutation.PutAccount(jane))));
+                assertRefused(askAs(node, role, "node1", new AdminRequest.AddUser("thief", Account.Policy.ADMIN)));
+            }
             assertThat(askAs(node, RpcPeer.Role.OSD, "osd1", new MetaRequest.Submit(SessionId.NONE, 0, 0, register())))
                     .isInstanceOf(MetaResponse.Submitted.class);
         }

@@ -7,14 +7,19 @@ import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.rpc.RpcPeer;
 import java.util.Optional;
 
-/** Who may ask what. Silence is no: what is not named here is refused. */
+/**
+ * Who may ask what. Silence is no: what is not named here is refused. A gateway has the keys of all accounts to check signatures, so nothing that an administrator
+ * may do can be kept from it.
+ */
 final class Permissions {
     private Permissions() {}
 
     static boolean allowed(MetaRequest request, RpcPeer.Role role) {
         return switch (role) {
             case META -> true;
-            case GATEWAY, REPAIR -> !(request instanceof MetaRequest.OfGroup);
+            case GATEWAY -> !(request instanceof MetaRequest.OfGroup);
+            case REPAIR -> request instanceof MetaRequest.OfRepair || request instanceof MetaRequest.GetMap
+                    || (request instanceof MetaRequest.Submit submit && ofRepair(submit.mutation()));
             case OSD -> switch (request) {
                 case MetaRequest.Heartbeat _,MetaRequest.GetMap _,MetaRequest.GetCondemned _,MetaRequest.CompareInventory _,MetaRequest.GetRepairBlobs _ ->
                     true;
@@ -31,15 +36,20 @@ final class Permissions {
 
     private static boolean ofOsd(Mutation mutation) {
         return mutation instanceof Mutation.RegisterOsd || mutation instanceof Mutation.DiskChanged
-                || mutation instanceof Mutation.ShardsDeleted
-                || mutation instanceof Mutation.ShardPlaced || mutation instanceof Mutation.ShardsLost
+                || mutation instanceof Mutation.ShardsDeleted || mutation instanceof Mutation.ShardsLost
                 || mutation instanceof Mutation.DiskCompared;
     }
 
-    /** Nodes may ask everything; a person only with an administrator's key. */
+    private static boolean ofRepair(Mutation mutation) {
+        return mutation instanceof Mutation.ShardPlaced || mutation instanceof Mutation.ShardReplaced
+                || mutation instanceof Mutation.ShardsLost || mutation instanceof Mutation.SlotAdvanced;
+    }
+
+    /** A person needs an administrator's key. */
     static boolean allowed(AdminRequest request, RpcPeer.Role role, Optional<Account> account) {
         return switch (role) {
-            case META, OSD, GATEWAY, REPAIR -> true;
+            case META, GATEWAY -> true;
+            case OSD, REPAIR -> false;
             case CLIENT -> account.filter(known -> known.policy() == Account.Policy.ADMIN).isPresent();
         };
     }
