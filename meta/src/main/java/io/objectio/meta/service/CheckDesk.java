@@ -143,6 +143,11 @@ final class CheckDesk {
                 .map(CheckedBlob::pg).collect(Collectors.toSet());
     }
 
+    /** Has the check of that number, which a worker has, a blob of the group? */
+    boolean concerns(long number, PgId pg) {
+        return Optional.ofNullable(leased.get(number)).stream().flatMap(one -> one.blobs().stream()).anyMatch(blob -> blob.pg().equals(pg));
+    }
+
     // ---- tasks
 
     boolean hasAsked() { return !asked.isEmpty(); }

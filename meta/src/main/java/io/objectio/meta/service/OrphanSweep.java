@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import java.util.stream.Stream;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -17,7 +18,6 @@ import io.objectio.protocol.rpc.Rpc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -58,6 +58,8 @@ final class OrphanSweep {
     private static final long CAP_BYTES = 1L << 30;
     /** A new leader has other things to do first. */
     private static final Duration NEW_LEADER_WAITS = Duration.ofMinutes(10);
+    /** Before a disk is looked through again that could not be counted, or had copies of groups under repair. */
+    private static final Duration AGAIN_AFTER = Duration.ofMinutes(30);
     /** Objects are taken in only while nothing is removed. */
     private static final String FORGOTTEN = "the disks hold much that a recovery of the metadata may have forgotten:"
             + " 'objectio-cli meta reconcile' takes it in";
@@ -94,6 +96,9 @@ final class OrphanSweep {
     private final Set<DiskId> failed = new HashSet<>();
     /** Disks that came back, or whose pass met a comparison. */
     private final Set<DiskId> owed = ConcurrentHashMap.newKeySet();
+    /** Those that are owed a pass from {@link #laterAt} on. */
+    private final Set<DiskId> later = ConcurrentHashMap.newKeySet();
+    private long laterAt;
 
     /** compared: of a disk that is there, do the rows know what it lacks? threads: one for each pass, which blocks. */
     OrphanSweep(Duration every, Door door, Rpc rpc, Predicate<PgId> repairing, Predicate<DiskRow> compared, Executor threads,
@@ -114,6 +119,7 @@ final class OrphanSweep {
             ticked = true;
             // Nobody knows when the last pass was, and the process may never get as old as the interval.
             next = soonest;
+            laterAt = now + AGAIN_AFTER.toNanos();
         } else if (leads && !led && next - soonest < 0) {
             next = soonest;
         }
@@ -128,16 +134,19 @@ final class OrphanSweep {
                 owed.add(disk.id());
             }
         }
+        if (later.isEmpty()) {
+            laterAt = now + AGAIN_AFTER.toNanos();
+        } else if (now - laterAt >= 0) {
+            laterAt = now + AGAIN_AFTER.toNanos();
+            Set.copyOf(later).stream().filter(later::remove).forEach(owed::add);
+        }
         boolean due = now - next >= 0;
         if (leads && (due || (!owed.isEmpty() && calm(map))) && running.compareAndSet(false, true)) {
             next = due ? now + everyNanos : next;
-            Set<DiskId> some = Set.copyOf(owed);
-            owed.clear();
             threads.execute(() -> {
                 try {
-                    pass(disk -> due || some.contains(disk));
+                    pass(_ -> due);
                 } catch (CompletionException e) {
-                    owed.addAll(some);
                     log.info("pass over the inventories ended early reason={}", String.valueOf(e.getMessage()));
                 } finally {
                     running.set(false);
@@ -176,35 +185,58 @@ final class OrphanSweep {
         });
     }
 
-    /** The disks that are wanted, one after the other. From any of them on: a pass of days may never come to its end, as it ends with its leader. */
+    /**
+     * The disks that are wanted, one after the other, and before each of them those that are owed a pass. From any of them on: a pass of days may never come to its
+     * end, as it ends with its leader.
+     */
     void pass(Predicate<DiskId> wanted) {
-        Map<DiskId, Alarm> raised = new HashMap<>();
-        Set<DiskId> counted = new HashSet<>();
-        ClusterMap map = door.map();
-        List<DiskRow> disks = new ArrayList<>(map.disks());
+        List<DiskId> disks = new ArrayList<>(door.map().disks().stream().map(DiskRow::id).toList());
         Collections.rotate(disks, random.nextInt(Math.max(1, disks.size())));
-        for (DiskRow disk : disks) {
-            // Behind its own stop it counts on, so that one word of an operator does for all disks; the state lets nothing go.
-            boolean ownStop = raised.values().stream().anyMatch(Alarm::forgotten);
-            if (wanted.test(disk.id()) && (ownStop || !stopped()) && map.there(disk.id())) {
-                count(disk, map, Optional.empty()).ifPresent(orphans -> {
-                    counted.add(disk.id());
-                    judge(disk, map, orphans).ifPresent(alarm -> {
-                        raised.put(disk.id(), alarm);
-                        raise(disk.id(), alarm);
-                    });
-                });
+        Stream.of(alarms.keySet(), believed.keySet(), owed, later).forEach(known -> known.retainAll(Set.copyOf(disks)));
+        Set<DiskId> early = new HashSet<>();
+        // Behind its own stop it counts on, so that one word of an operator does for all disks; the state lets nothing go.
+        boolean ownStop = false;
+        for (DiskId disk : disks) {
+            if (!ownStop && !owed.isEmpty() && calm(door.map())) {
+                for (DiskId first : Set.copyOf(owed)) {
+                    early.add(first);
+                    ownStop |= sweep(first, ownStop);
+                }
+            }
+            if (!early.contains(disk) && wanted.test(disk)) {
+                ownStop |= sweep(disk, ownStop);
             }
         }
-        Predicate<DiskId> gone = disk -> map.disk(disk).filter(row -> row.state() != DiskState.FAILED).isEmpty();
-        believed.keySet().removeIf(gone.or(disk -> counted.contains(disk) && !owed.contains(disk)));
-        // What was not counted is still there, also if it was let go.
-        believed.forEach((disk, alarm) -> {
-            if (wanted.test(disk) && !counted.contains(disk)) {
-                alarms.putIfAbsent(disk, alarm);
-            }
-        });
-        alarms.keySet().removeIf(gone.or(disk -> counted.contains(disk) && !raised.containsKey(disk)));
+    }
+
+    /** True if it has stopped all removal. */
+    private boolean sweep(DiskId id, boolean thoughStopped) {
+        ClusterMap map = door.map();
+        boolean mayCount = map.there(id) && (thoughStopped || !stopped());
+        owed.remove(id);
+        Optional<DiskRow> disk = map.disk(id).filter(row -> row.state() != DiskState.FAILED);
+        if (disk.isEmpty()) {
+            believed.remove(id);
+            alarms.remove(id);
+            return false;
+        }
+        // Whatever keeps this from its end, the loss of the majority too.
+        later.add(id);
+        Optional<Orphans> orphans = mayCount ? count(disk.get(), map, Optional.empty()) : Optional.empty();
+        if (orphans.isEmpty()) {
+            // What was not counted is still there, also if it was let go.
+            Optional.ofNullable(believed.get(id)).ifPresent(alarm -> alarms.putIfAbsent(id, alarm));
+            return false;
+        }
+        Optional<Alarm> alarm = judge(disk.get(), map, orphans.get());
+        if (!orphans.get().spared()) {
+            later.remove(id);
+        }
+        if (!owed.contains(id)) {
+            believed.remove(id);
+        }
+        alarm.ifPresentOrElse(raised -> raise(id, raised), () -> alarms.remove(id));
+        return alarm.filter(Alarm::forgotten).isPresent();
     }
 
     private void raise(DiskId disk, Alarm alarm) {
@@ -213,8 +245,8 @@ final class OrphanSweep {
         }
     }
 
-    /** unknown: how many are of blobs without row, and their bytes. */
-    private record Orphans(List<Command.Orphan> some, long unknown, long unknownBytes, boolean forgotten) {}
+    /** unknown: how many are of blobs without row, and their bytes. spared: copies too many were left out, as their groups are under repair. */
+    private record Orphans(List<Command.Orphan> some, long unknown, long unknownBytes, boolean forgotten, boolean spared) {}
 
     /** Has them condemned, unless they are too many. */
     private Optional<Alarm> judge(DiskRow disk, ClusterMap map, Orphans orphans) {
@@ -276,6 +308,12 @@ final class OrphanSweep {
         long count = 0;
         long bytes = 0;
         boolean forgotten = false;
+        AtomicBoolean spared = new AtomicBoolean();
+        Predicate<PgId> spare = pg -> {
+            boolean repaired = repairing.test(pg);
+            spared.compareAndSet(false, repaired);
+            return repaired;
+        };
         Optional<ShardId> after = behind;
         boolean more = true;
         while (more) {
@@ -285,7 +323,7 @@ final class OrphanSweep {
                 return Optional.empty();
             }
             List<ShardId> listed = shards.stream().map(OsdResponse.ShardEntry::shard).toList();
-            Map<ShardId, Boolean> known = door.view(reader -> reader.orphans(disk.id(), listed, repairing).stream()
+            Map<ShardId, Boolean> known = door.view(reader -> reader.orphans(disk.id(), listed, spare).stream()
                     .collect(Collectors.toMap(shard -> shard, shard -> reader.blobKnown(shard.pg(), shard.blob()))));
             forgotten = forgotten || (known.containsValue(false)
                     && door.view(reader -> known.keySet().stream().anyMatch(shard -> reader.mayBeForgotten(shard.pg(), shard.blob()))));
@@ -302,6 +340,6 @@ final class OrphanSweep {
             more = further && !listed.isEmpty() && (behind.isEmpty() || some.size() < MAX_REMEMBERED);
             after = listed.isEmpty() ? after : Optional.of(listed.getLast());
         }
-        return Optional.of(new Orphans(some, count, bytes, forgotten));
+        return Optional.of(new Orphans(some, count, bytes, forgotten, spared.get()));
     }
 }

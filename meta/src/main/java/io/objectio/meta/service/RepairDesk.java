@@ -126,7 +126,7 @@ final class RepairDesk {
     synchronized boolean repairing(PgId pg) {
         return leases.active().stream().anyMatch(lease -> switch (lease.subject()) {
             case RepairLeases.Subject.Group(var work) -> work.pg().equals(pg);
-            case RepairLeases.Subject.Checks _ -> true;
+            case RepairLeases.Subject.Checks(var number) -> checks.concerns(number, pg);
         });
     }
 

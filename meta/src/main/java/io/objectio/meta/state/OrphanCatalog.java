@@ -46,7 +46,7 @@ final class OrphanCatalog {
 
     private OrphanCatalog() {}
 
-    /** Those of the shards on the disk that nothing needs. Copies too many of groups that are under repair are left alone. */
+    /** Those of the shards on the disk that nothing needs. Copies too many of groups that are under repair are left alone; repairing is asked about no others. */
     static List<ShardId> find(Rows rows, DiskId disk, List<ShardId> shards, Predicate<PgId> repairing) {
         SessionId last = lastSession(rows);
         List<ShardId> orphans = new ArrayList<>();
@@ -98,7 +98,7 @@ final class OrphanCatalog {
             return false;
         }
         if (BlobCatalog.findKept(rows, shard.pg(), shard.blob()).isPresent()) {
-            return !repairing.test(shard.pg()) && oneTooMany(rows, shard, disk);
+            return oneTooMany(rows, shard, disk) && !repairing.test(shard.pg());
         }
         SessionId session = shard.blob().session();
         return session.compareTo(last) <= 0 && SessionCatalog.find(rows, session).filter(SessionRow::open).isEmpty();

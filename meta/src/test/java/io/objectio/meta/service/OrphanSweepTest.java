@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
@@ -288,12 +289,51 @@ class OrphanSweepTest {
     void copiesOfAGroupUnderRepairStay() {
         driver.put(bucket, "kept", 10);
         ShardId copy = store(8, new ShardId(StateDriver.PG, blobOf("kept"), 0), 10);
+        sweep.tick(true, driver.reading(MetaReader::map), 0);
         repairing = true;
-        sweep.pass(_ -> true);
+        sweep.tick(true, driver.reading(MetaReader::map), Duration.ofMinutes(10).toNanos());
         assertThat(condemned(8)).isEmpty();
         repairing = false;
-        sweep.pass(_ -> true);
+        sweep.tick(true, driver.reading(MetaReader::map), Duration.ofHours(1).toNanos());
+        assertThat(condemned(8)).as("long before the next pass").containsExactly(copy);
+    }
+
+    @Test
+    @DisplayName("D7: a disk that is back and misses one call is asked again after a rest, not in hours and not at once")
+    void aReturnedDiskThatGaveNoAnswerIsAskedAgain() {
+        ShardId copy = returnWithACopy(() -> sweep.tick(true, driver.reading(MetaReader::map), 0));
+        listingFails = true;
+        sweep.tick(true, driver.reading(MetaReader::map), 1);
+        listingFails = false;
+        sweep.tick(true, driver.reading(MetaReader::map), 2);
+        assertThat(condemned(8)).isEmpty();
+
+        sweep.tick(false, driver.reading(MetaReader::map), Duration.ofHours(1).toNanos());
+        sweep.pass(_ -> false);
         assertThat(condemned(8)).containsExactly(copy);
+    }
+
+    @Test
+    @DisplayName("D7: a disk that comes back during a pass of days is the next one")
+    void aReturnedDiskDoesNotWaitForThePassToEnd() {
+        List<Boolean> swept = new ArrayList<>();
+        sweep.pass(_ -> {
+            if (swept.isEmpty()) {
+                returnWithACopy(() -> sweep.tick(false, driver.reading(MetaReader::map), 0));
+                sweep.tick(false, driver.reading(MetaReader::map), 1);
+            }
+            swept.add(!condemned(8).isEmpty());
+            return false;
+        });
+        assertThat(swept).startsWith(false, true);
+    }
+
+    private ShardId returnWithACopy(Runnable whileItIsFailed) {
+        driver.put(bucket, "kept", 10);
+        driver.submitWithout(new Mutation.DiskChanged(StateDriver.disk(8), StateDriver.LIFE, DiskState.FAILED, "EIO"));
+        whileItIsFailed.run();
+        driver.submitWithout(new Mutation.DiskCompared(StateDriver.disk(8), StateDriver.LIFE, new DiskMount(List.of(12L))));
+        return store(8, new ShardId(StateDriver.PG, blobOf("kept"), 0), 20 * 1024 * MIB);
     }
 
     @ParameterizedTest
@@ -317,11 +357,7 @@ class OrphanSweepTest {
     /** It may bring back all that was made anew elsewhere, which is more than any cap. */
     @Test
     void aDiskThatFailedAndIsBackIsLookedThroughOnceNothingMoves() {
-        driver.put(bucket, "kept", 10);
-        ShardId copy = store(8, new ShardId(StateDriver.PG, blobOf("kept"), 0), 20 * 1024 * MIB);
-        driver.submitWithout(new Mutation.DiskChanged(StateDriver.disk(8), StateDriver.LIFE, DiskState.FAILED, "EIO"));
-        sweep.tick(true, driver.reading(MetaReader::map), 0);
-        driver.submitWithout(new Mutation.DiskCompared(StateDriver.disk(8), StateDriver.LIFE, new DiskMount(List.of(12L))));
+        ShardId copy = returnWithACopy(() -> sweep.tick(true, driver.reading(MetaReader::map), 0));
         repairing = true;
         sweep.tick(true, driver.reading(MetaReader::map), 1);
         assertThat(condemned(8)).isEmpty();

@@ -1,5 +1,7 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.id.PgId;
+import org.junit.jupiter.api.DisplayName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.BlobId;
@@ -70,6 +72,13 @@ class RepairDeskTest {
         desk.findings(driver.reading(MetaReader::map),
                 List.of(new Finding(new ShardId(StateDriver.PG, blob, 0), StateDriver.disk(1), Finding.Kind.CORRUPT)));
         assertThat(lease()).hasSize(1);
+    }
+
+    @Test
+    @DisplayName("D7: a check keeps copies too many in its own group only")
+    void aCheckIsARepairOfItsOwnGroupOnly() {
+        leaseAFinding();
+        assertThat(desk.repairing(PgId.of(StateDriver.PG.value() + 1))).isFalse();
     }
 
     @Test
