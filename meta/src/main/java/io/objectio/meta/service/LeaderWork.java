@@ -1,5 +1,7 @@
 package io.objectio.meta.service;
 
+import java.util.function.Function;
+import java.time.Duration;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
@@ -37,6 +39,8 @@ final class LeaderWork {
     private static final int TASKS_PER_ROUND = 64;
     private static final int ROUNDS_OF_TASKS = 16;
     private static final int ROUNDS_OF_REMOVAL = 8;
+    /** Tasks, and removal, begin nothing more after so long in a round: silent OSDs and lost disks wait for the next one. */
+    private static final long TURN_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long COMMAND_SECONDS = 10;
 
     private final MetaLog metaLog;
@@ -93,7 +97,13 @@ final class LeaderWork {
             ledTerm = status.term();
             log.info("leading the metadata group term={} committed={}", status.term(), status.committed());
         }
-        return initialise() && carryOut(judge()) && goOnWithTasks() && remove();
+        if (!initialise() || !carryOut(judge())) {
+            return false;
+        }
+        turn(ROUNDS_OF_TASKS, reader -> reader.tasks(TASKS_PER_ROUND).stream()
+                .<Command>map(task -> new Command.ContinueTask(task.task(), task.cursor())).toList());
+        turn(ROUNDS_OF_REMOVAL, reader -> removal.due(reader, heartbeats.reportsNow(ticker.nanos()), metaLog.now(), metaLog::timeCounts));
+        return true;
     }
 
     /** Did the last round find nothing that changes with time alone? */
@@ -162,31 +172,18 @@ final class LeaderWork {
         return commands;
     }
 
-    private boolean goOnWithTasks() throws InterruptedException {
-        for (int i = 0; i < ROUNDS_OF_TASKS; i++) {
-            List<Command> steps;
+    /** Carries out what is due, up to so many times. */
+    private void turn(int times, Function<MetaReader, List<Command>> due) throws InterruptedException {
+        long began = ticker.nanos();
+        for (int i = 0; i < times && (i == 0 || ticker.nanos() - began < TURN_NANOS); i++) {
+            List<Command> commands;
             try (MetaReader reader = metaLog.read()) {
-                steps = reader.tasks(TASKS_PER_ROUND).stream().<Command>map(task -> new Command.ContinueTask(task.task(), task.cursor()))
-                        .toList();
+                commands = due.apply(reader);
             }
-            if (steps.isEmpty() || !carryOut(steps)) {
-                break;
+            if (commands.isEmpty() || !carryOut(commands)) {
+                return;
             }
         }
-        return true;
-    }
-
-    private boolean remove() throws InterruptedException {
-        for (int i = 0; i < ROUNDS_OF_REMOVAL; i++) {
-            List<Command> due;
-            try (MetaReader reader = metaLog.read()) {
-                due = removal.due(reader, heartbeats.reportsNow(ticker.nanos()), metaLog.now(), metaLog::timeCounts);
-            }
-            if (due.isEmpty() || !carryOut(due)) {
-                break;
-            }
-        }
-        return true;
     }
 
     /** Proposes all of them and waits; false if one had no answer, then the next round looks again. */

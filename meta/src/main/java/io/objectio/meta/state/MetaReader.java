@@ -238,7 +238,7 @@ public final class MetaReader implements AutoCloseable {
     /** An open session: whose (short name of the node), and since when in command time. */
     public record OpenSession(SessionId session, String owner, RpcPeer.Role role, Instant opened) {}
 
-    /** The next tasks that a leader goes on with by ContinueTask(task, cursor); none only if there is none. */
+    /** The next tasks that a leader goes on with by ContinueTask(task, cursor); none only if there is none. limit, and one of each kind that it leaves out. */
     public List<PendingTask> tasks(int limit) {
         return TaskCatalog.pending(view, limit);
     }

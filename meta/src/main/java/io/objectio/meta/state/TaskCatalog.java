@@ -155,15 +155,19 @@ final class TaskCatalog {
     /**
      * Those to go on with together; clients' commits wait behind all their steps. So of the tasks behind moves only the first of left copies is among them: a lost
      * disk leaves one for each of its groups, and each step of it writes as many rows as a command may. The losses that its deletions make are forgotten meanwhile.
+     * Beyond the limit there is the first of each later kind, which a flood of deletions must not hold up.
      */
     static List<MetaReader.PendingTask> pending(Rows rows, int limit) {
         List<MetaReader.PendingTask> tasks = new ArrayList<>();
         byte[] end = Keys.start().u8(FIRST_INDEX_KIND).toArray();
         try (RowCursor cursor = rows.cursor(Family.TASKS, Keys.all(), end)) {
-            while (cursor.valid() && tasks.size() < limit) {
+            while (cursor.valid()) {
                 tasks.add(new MetaReader.PendingTask(Bytes.of(cursor.key()), Bytes.of(cursor.value())));
-                if (KeyReader.at(cursor.key(), KeyReader.GROUP_BYTES).u8() == LEFT_COPIES) {
+                int kind = KeyReader.at(cursor.key(), KeyReader.GROUP_BYTES).u8();
+                if (kind == LEFT_COPIES) {
                     cursor.seek(forgetLosses());
+                } else if (tasks.size() >= limit) {
+                    cursor.seek(Keys.start().u8(kind + 1).toArray());
                 } else {
                     cursor.next();
                 }

@@ -1,5 +1,9 @@
 package io.objectio.meta.state;
 
+import io.objectio.common.id.InstanceId;
+import io.objectio.meta.store.RowBatch;
+import io.objectio.meta.store.MemoryRowStore;
+import io.objectio.meta.store.RowStore;
 import static io.objectio.meta.state.StateDriver.PG;
 import static io.objectio.meta.state.StateDriver.blob;
 import static io.objectio.meta.state.StateDriver.disk;
@@ -67,6 +71,23 @@ class LeftCopiesTest {
 
         List<MetaReader.PendingTask> together = driver.reading(reader -> reader.tasks(64));
         assertThat(together).hasSize(2).last().extracting(MetaReader.PendingTask::task).isEqualTo(Bytes.of(TaskCatalog.forgetLosses()));
+    }
+
+    @Test
+    @DisplayName("D7: a flood of deletions does not keep what a move has left on the disks")
+    void earlierKindsOfTasksStarveNoLaterOne() {
+        RowStore store = new MemoryRowStore();
+        RowBatch rows = store.batch();
+        for (int i = 0; i < 100; i++) {
+            TaskCatalog.begin(rows, TaskCatalog.release(new InstanceId(1, i)));
+        }
+        List<byte[]> later = List.of(TaskCatalog.leftCopies(PG, 0, disk(7), StateDriver.LIFE, Optional.empty()),
+                TaskCatalog.forgetCopies());
+        later.forEach(task -> TaskCatalog.begin(rows, task));
+        TaskCatalog.begin(rows, TaskCatalog.tidyExceptions(PG, 0));
+
+        assertThat(TaskCatalog.pending(rows, 64)).hasSize(66).extracting(MetaReader.PendingTask::task)
+                .endsWith(Bytes.of(later.getFirst()), Bytes.of(later.getLast()));
     }
 
     private void beginAndCancel(int slot, DiskId to) {
