@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.time.Ticker;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.metrics.MetricsRegistry;
@@ -192,11 +193,24 @@ final class MetadataCopies implements AutoCloseable {
     public void close() {
         synchronized (this) {
             try {
+                awaitCopies();
                 copyAll(Optional.empty());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }
         threads.shutdownNow();
+    }
+
+    /** Those of a round that was ended go on, and a disk gets no second one meanwhile. */
+    private void awaitCopies() throws InterruptedException {
+        long end = Ticker.system().nanos() + PATIENCE.toNanos();
+        for (Map.Entry<Path, Copy> copy : copies.entrySet()) {
+            try {
+                copy.getValue().making().get(end - Ticker.system().nanos(), TimeUnit.NANOSECONDS);
+            } catch (ExecutionException | TimeoutException e) {
+                log.debug("the copy before the last one was not made disk={}", copy.getKey(), e);
+            }
+        }
     }
 }
