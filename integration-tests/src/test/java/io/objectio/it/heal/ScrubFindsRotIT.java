@@ -72,7 +72,7 @@ class ScrubFindsRotIT {
     }
 
     @Test
-    @DisplayName("R8, R10: a shard of which its disk knows nothing, and one that is sound and not the committed one, are found by the scrub and made anew")
+    @DisplayName("R8, R10: a shard of which its disk knows nothing, and one that is sound and not the committed one, are found by the scrub or a read, and made anew")
     void findsWhatIsNotThere() throws Exception {
         Path data = folder.resolve("data");
         ClusterId cluster;
@@ -81,7 +81,8 @@ class ScrubFindsRotIT {
             client.createBucket(request -> request.bucket(BUCKET));
             put(client, "large", 6_000_000);
             put(client, "small", 60_000);
-            await().atMost(PATIENCE).until(() -> isWhole(store, "large") && isWhole(store, "small"));
+            put(client, "read", 400_000);
+            await().atMost(PATIENCE).until(() -> isWhole(store, "large") && isWhole(store, "small") && isWhole(store, "read"));
             assertThat(store.stop()).isZero();
         }
         for (int i = 1; i <= 8; i++) {
@@ -90,13 +91,19 @@ class ScrubFindsRotIT {
                     if (entry.shard().index() == (entry.length() < 60_000 ? 5 : 0)) {
                         disk.store().delete(List.of(entry.shard())).join();
                     }
-                    if (entry.shard().index() == 5 && entry.length() < 60_000) {
+                    if (entry.length() < 1_000_000 && entry.shard().index() == (entry.length() < 60_000 ? 5 : 0)) {
                         disk.store().put(Shards.put(entry.shard(), Shards.bytes(1, (int) entry.length()))).join();
                     }
                 }
             }
         }
-        try (StandaloneProcess store = StandaloneProcess.start(data)) {
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
+            assertThat(isWhole(store, "read")).isFalse();
+            assertThat(client.getObjectAsBytes(request -> request.bucket(BUCKET).key("read").range("bytes=0-999")).asByteArray())
+                    .as("a range of the wrong shard, which no CRC of the whole would notice")
+                    .isEqualTo(Arrays.copyOf(Deterministic.bytes("read", 400_000), 1_000));
+            await().atMost(PATIENCE).until(() -> isWhole(store, "read"));
+
             assertThat(OperatorCli.run(store, "object", "verify", BUCKET + "/large").out()).contains("5 healthy shards");
             assertThat(isWhole(store, "small")).isFalse();
 

@@ -216,6 +216,33 @@ class RebuildsTest {
         assertThat(cluster.nodes.get(2).io.list(Path.of("/disk/quarantine"))).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4096, 4 << 20})
+    @DisplayName("R8, R27: the power is cut at each step of that replacement: the disk has one of the two, and the right one once it has said so")
+    void replacesOtherBytesThroughPowerCuts(int length) throws Exception {
+        RebuildFixture.Node node = cluster.nodes.get(2);
+        boolean wasCut = true;
+        for (int cut = 1; wasCut; cut++) {
+            Blob blob = cluster.stored(cut, length, 2);
+            Blob other = cluster.blob(1_000 + cut, length);
+            RebuildFixture.put(node.store, new Blob(blob.id(), length, other.shards(), other.crcs(), blob.manifest()), 2);
+            node.io.cutPowerAt(cut);
+            boolean placed = only(cluster.one(2, cluster.wanted(blob, without(2), cluster.at(2, 2)))) instanceof TargetResult.Placed;
+            wasCut = node.io.powerIsCut();
+            assertThat(wasCut || (placed && cut > 2)).as("it ends well after %d steps", cut).isTrue();
+            if (!wasCut) {
+                node.io.cutPowerAt(1);
+            }
+            node.restart(cut);
+
+            ShardVerification right = new ShardVerification.Intact(blob.shard(2), blob.shardLength(), blob.crcs().get(2));
+            ShardVerification wrong = new ShardVerification.Intact(blob.shard(2), blob.shardLength(), other.crcs().get(2));
+            assertThat(RebuildFixture.get(node.store.verify(blob.shard(2)))).as("cut at %d", cut).isIn(right, placed ? right : wrong);
+            assertThat(only(cluster.one(2, cluster.wanted(blob, without(2), cluster.at(2, 2))))).isNotInstanceOf(TargetResult.Failed.class);
+            cluster.assertHolds(2, blob, 2);
+        }
+    }
+
     @Test
     void writesNothingThatHasNotTheCrcOfTheCommit() throws Exception {
         Blob blob = cluster.stored(1, 4096, 5);
