@@ -58,7 +58,7 @@ final class OrphanSweep {
     private static final long CAP_BYTES = 1L << 30;
     /** A new leader has other things to do first. */
     private static final Duration NEW_LEADER_WAITS = Duration.ofMinutes(10);
-    /** Before a disk is looked through again that could not be counted, or had copies of groups under repair. */
+    /** Before a disk is looked through again whose sweep did not come to its end, or that had copies of groups under repair. */
     private static final Duration AGAIN_AFTER = Duration.ofMinutes(30);
     /** Objects are taken in only while nothing is removed. */
     private static final String FORGOTTEN = "the disks hold much that a recovery of the metadata may have forgotten:"
@@ -88,7 +88,7 @@ final class OrphanSweep {
     private final RandomSource random;
     private final AtomicBoolean running = new AtomicBoolean();
     private final Map<DiskId, Alarm> alarms = new ConcurrentHashMap<>();
-    /** What may go of a disk beyond its cap, in the next pass that counts it through. */
+    /** What may go of a disk beyond its cap, until a sweep of it has come to its end. */
     private final Map<DiskId, Alarm> believed = new ConcurrentHashMap<>();
     private long next;
     private boolean ticked;
@@ -165,7 +165,7 @@ final class OrphanSweep {
     Optional<String> alarm() {
         Map<DiskId, Alarm> now = Map.copyOf(alarms);
         String advice = believed.keySet().containsAll(now.keySet())
-                ? "They were let go, and a pass could not count them; the next one that can has them removed"
+                ? "They were let go, and a pass did not get through them; the next one that can has them removed"
                 : now.values().stream().anyMatch(Alarm::forgotten)
                         ? "Some may be of objects that a recovery of the metadata forgot: first objectio-cli meta reconcile, then gc resume"
                         : "If these were deleted while a disk was away, say objectio-cli gc resume";
@@ -197,7 +197,7 @@ final class OrphanSweep {
         // Behind its own stop it counts on, so that one word of an operator does for all disks; the state lets nothing go.
         boolean ownStop = false;
         for (DiskId disk : disks) {
-            if (!ownStop && !owed.isEmpty() && calm(door.map())) {
+            if (!owed.isEmpty() && calm(door.map())) {
                 for (DiskId first : Set.copyOf(owed)) {
                     early.add(first);
                     ownStop |= sweep(first, ownStop);
@@ -214,29 +214,32 @@ final class OrphanSweep {
         ClusterMap map = door.map();
         boolean mayCount = map.there(id) && (thoughStopped || !stopped());
         owed.remove(id);
+        later.remove(id);
         Optional<DiskRow> disk = map.disk(id).filter(row -> row.state() != DiskState.FAILED);
         if (disk.isEmpty()) {
             believed.remove(id);
             alarms.remove(id);
             return false;
         }
-        // Whatever keeps this from its end, the loss of the majority too.
-        later.add(id);
-        Optional<Orphans> orphans = mayCount ? count(disk.get(), map, Optional.empty()) : Optional.empty();
-        if (orphans.isEmpty()) {
-            // What was not counted is still there, also if it was let go.
-            Optional.ofNullable(believed.get(id)).ifPresent(alarm -> alarms.putIfAbsent(id, alarm));
-            return false;
+        boolean done = false;
+        try {
+            Optional<Orphans> orphans = mayCount ? count(disk.get(), map, Optional.empty()) : Optional.empty();
+            Optional<Alarm> letGo = Optional.ofNullable(believed.get(id));
+            long cap = Math.max(disk.get().capacityBytes() / CAP_PART, CAP_BYTES) + letGo.map(Alarm::dayBytes).orElse(0L);
+            Optional<Alarm> alarm = orphans.flatMap(found -> overCap(disk.get(), found, cap));
+            done = alarm.isPresent() || orphans.filter(found -> condemnAll(disk.get(), map, found, cap)).isPresent();
+            if (done) {
+                letGo.ifPresent(used -> believed.remove(id, used));
+                alarm.ifPresentOrElse(raised -> raise(id, raised), () -> alarms.remove(id));
+            }
+            return alarm.filter(Alarm::forgotten).isPresent();
+        } finally {
+            if (!done) {
+                later.add(id);
+                // It is still there, also if it was let go.
+                Optional.ofNullable(believed.get(id)).ifPresent(alarm -> alarms.putIfAbsent(id, alarm));
+            }
         }
-        Optional<Alarm> alarm = judge(disk.get(), map, orphans.get());
-        if (!orphans.get().spared()) {
-            later.remove(id);
-        }
-        if (!owed.contains(id)) {
-            believed.remove(id);
-        }
-        alarm.ifPresentOrElse(raised -> raise(id, raised), () -> alarms.remove(id));
-        return alarm.filter(Alarm::forgotten).isPresent();
     }
 
     private void raise(DiskId disk, Alarm alarm) {
@@ -245,13 +248,10 @@ final class OrphanSweep {
         }
     }
 
-    /** unknown: how many are of blobs without row, and their bytes. spared: copies too many were left out, as their groups are under repair. */
-    private record Orphans(List<Command.Orphan> some, long unknown, long unknownBytes, boolean forgotten, boolean spared) {}
+    /** unknown: how many are of blobs without row, and their bytes. */
+    private record Orphans(List<Command.Orphan> some, long unknown, long unknownBytes, boolean forgotten) {}
 
-    /** Has them condemned, unless they are too many. */
-    private Optional<Alarm> judge(DiskRow disk, ClusterMap map, Orphans orphans) {
-        long cap = Math.max(disk.capacityBytes() / CAP_PART, CAP_BYTES)
-                + Optional.ofNullable(believed.get(disk.id())).map(Alarm::dayBytes).orElse(0L);
+    private Optional<Alarm> overCap(DiskRow disk, Orphans orphans, long cap) {
         long before = door.view(reader -> reader.orphanBytes(disk.id()));
         if (orphans.unknown() > 0 && before + orphans.unknownBytes() > cap) {
             if (orphans.forgotten() && door.submit(new Command.StopRemoval(FORGOTTEN)) instanceof MutationAnswer.Refused refused) {
@@ -262,11 +262,23 @@ final class OrphanSweep {
                     disk.osd(), disk.path(), orphans.unknown(), orphans.unknownBytes() / MB, before / MB, cap / MB),
                     before + orphans.unknownBytes(), orphans.forgotten()));
         }
-        List<Command.Orphan> some = orphans.some();
-        while (!some.isEmpty() && condemn(disk, some, cap) && some.size() == MAX_REMEMBERED && !stopped()) {
-            some = count(disk, map, Optional.of(some.getLast().shard())).map(Orphans::some).orElse(List.of());
-        }
         return Optional.empty();
+    }
+
+    /** Those that were remembered, and all behind them. False if some are left. */
+    private boolean condemnAll(DiskRow disk, ClusterMap map, Orphans first, long cap) {
+        Optional<Orphans> next = Optional.of(first);
+        while (next.isPresent()) {
+            List<Command.Orphan> some = next.get().some();
+            if (!some.isEmpty() && !condemn(disk, some, cap)) {
+                return false;
+            }
+            if (some.size() < MAX_REMEMBERED) {
+                return true;
+            }
+            next = stopped() ? Optional.empty() : count(disk, map, Optional.of(some.getLast().shard()));
+        }
+        return false;
     }
 
     private boolean stopped() { return door.view(MetaReader::removalStopped).isPresent() || door.waits().isPresent(); }
@@ -288,9 +300,6 @@ final class OrphanSweep {
                     some.subList(from, Math.min(some.size(), from + SHARDS_PER_COMMAND))));
             if (answer instanceof MutationAnswer.Refused(var error, var message)) {
                 log.warn("orphans were not condemned disk={} error={} message={}", disk.id(), error, message);
-                if (stopped()) {
-                    owed.add(disk.id());
-                }
                 return false;
             }
         }
@@ -308,11 +317,12 @@ final class OrphanSweep {
         long count = 0;
         long bytes = 0;
         boolean forgotten = false;
-        AtomicBoolean spared = new AtomicBoolean();
         Predicate<PgId> spare = pg -> {
-            boolean repaired = repairing.test(pg);
-            spared.compareAndSet(false, repaired);
-            return repaired;
+            boolean spared = repairing.test(pg);
+            if (spared) {
+                later.add(disk.id());
+            }
+            return spared;
         };
         Optional<ShardId> after = behind;
         boolean more = true;
@@ -340,6 +350,6 @@ final class OrphanSweep {
             more = further && !listed.isEmpty() && (behind.isEmpty() || some.size() < MAX_REMEMBERED);
             after = listed.isEmpty() ? after : Optional.of(listed.getLast());
         }
-        return Optional.of(new Orphans(some, count, bytes, forgotten, spared.get()));
+        return Optional.of(new Orphans(some, count, bytes, forgotten));
     }
 }

@@ -48,6 +48,7 @@ class OrphanSweepTest {
     private final StateDriver driver = new StateDriver();
     private final BucketId bucket = driver.createBucket("photos");
     private final Map<DiskId, NavigableMap<ShardId, Long>> stored = new HashMap<>();
+    private final List<DiskId> listings = new ArrayList<>();
     private Set<DiskId> silent = Set.of();
     private boolean timeCounts = true;
     private boolean listingFails;
@@ -328,6 +329,40 @@ class OrphanSweepTest {
         assertThat(swept).startsWith(false, true);
     }
 
+    @Test
+    @DisplayName("D7: a disk whose sweep takes hours is not owed the next one when it ends")
+    void aLongSweepIsNotRepeated() {
+        store(1, new ShardId(StateDriver.PG, driver.nextBlob(), 0), MIB);
+        driver.renewSession();
+        sweep.tick(false, driver.reading(MetaReader::map), 0);
+        afterACommand = () -> sweep.tick(false, driver.reading(MetaReader::map), Duration.ofHours(2).toNanos());
+        sweep.pass(_ -> true);
+
+        assertThat(listings).containsOnlyOnce(StateDriver.disk(1));
+        sweep.pass(_ -> false);
+        assertThat(listings).containsOnlyOnce(StateDriver.disk(1));
+    }
+
+    @Test
+    @DisplayName("R26: an operator's word outlasts a sweep that breaks off in the middle")
+    void whatWasLetGoGoesThoughADiskMissesACall() {
+        int orphans = OrphanSweep.MAX_REMEMBERED + 5;
+        for (int i = 0; i < orphans; i++) {
+            store(1, new ShardId(StateDriver.PG, driver.nextBlob(), 0), 3 * MIB);
+        }
+        driver.renewSession();
+        sweep.pass(_ -> true);
+        sweep.believe();
+        afterACommand = () -> listingFails = true;
+        sweep.tick(true, driver.reading(MetaReader::map), 0);
+        assertThat(sweep.alarm()).get().asString().contains("They were let go");
+
+        listingFails = false;
+        sweep.tick(true, driver.reading(MetaReader::map), Duration.ofHours(1).toNanos());
+        assertThat(driver.<Long>reading(reader -> reader.orphanBytes(StateDriver.disk(1)))).isEqualTo(orphans * 3 * MIB);
+        assertThat(sweep.alarm()).isEmpty();
+    }
+
     private ShardId returnWithACopy(Runnable whileItIsFailed) {
         driver.put(bucket, "kept", 10);
         driver.submitWithout(new Mutation.DiskChanged(StateDriver.disk(8), StateDriver.LIFE, DiskState.FAILED, "EIO"));
@@ -409,6 +444,7 @@ class OrphanSweepTest {
 
     private Message list(OsdRequest.ListShards list) {
         assertThat(list.lookAtFiles()).as("hours of seeks on a full disk").isFalse();
+        listings.add(list.disk());
         if (listingFails) {
             return new OsdResponse.Refused(OsdResponse.Reason.DISK_AWAY, "as the test says");
         }
