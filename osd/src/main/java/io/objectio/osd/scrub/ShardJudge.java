@@ -24,9 +24,6 @@ record ShardJudge(DiskStore store) {
 
     Verdict of(ShardEntry entry) throws InterruptedException, ExecutionException {
         ShardId shard = entry.shard();
-        if (entry.lost()) {
-            return found(shard, "its file is gone, or it is in quarantine");
-        }
         ShardVerification result = store.verify(shard).get();
         if (result instanceof ShardVerification.Corrupt) {
             result = store.verify(shard).get();

@@ -283,7 +283,7 @@ public final class MemoryStore implements DiskStore {
                 ? new ShardVerification.Unavailable(shard, state, stateCause)
                 : stored == null
                         ? new ShardVerification.Absent(shard)
-                        : corrupt.contains(shard)
+                        : corrupt.contains(shard) || quarantined.contains(shard)
                                 ? new ShardVerification.Corrupt(shard, stored.crc(), 7, "granule 0")
                                 : new ShardVerification.Intact(shard, stored.bytes().length(), stored.crc()));
     }
