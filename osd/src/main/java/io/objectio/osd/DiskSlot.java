@@ -24,6 +24,7 @@ final class DiskSlot {
     private volatile Optional<DiskIdentity> lastIdentity = Optional.empty();
     private DiskState closedState = DiskState.AWAY;
     private String closedCause = NOT_TRIED;
+    private String probeCause = "";
     private boolean opening;
     private Optional<Long> openingSince = Optional.empty();
     private long nextTryNanos = Long.MIN_VALUE;
@@ -116,6 +117,13 @@ final class DiskSlot {
         free();
     }
 
+    /** True if the cause is news. */
+    synchronized boolean probeFailed(String cause) {
+        boolean news = !cause.equals(probeCause);
+        probeCause = cause;
+        return news;
+    }
+
     synchronized boolean keepsFailing() { return returns.tooMany(); }
 
     synchronized void drillEnded() { returns.excuse(); }
@@ -123,6 +131,7 @@ final class DiskSlot {
     /** It works again, and its inventory is being compared. */
     synchronized void revived() {
         returns.cameBack();
+        probeCause = "";
         reviveAtNanos = Optional.empty();
         held = true;
     }

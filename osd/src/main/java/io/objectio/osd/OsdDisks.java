@@ -166,7 +166,9 @@ final class OsdDisks implements Disks, AutoCloseable {
             try {
                 prober.probe(slot.path());
             } catch (DiskIoException e) {
-                log.info("disk still failed path={} disk={} cause=\"{}\"", slot.path(), old.identity().disk(), e.getMessage());
+                if (slot.probeFailed(String.valueOf(e.getMessage()))) {
+                    log.info("disk still failed path={} disk={} cause=\"{}\"", slot.path(), old.identity().disk(), e.getMessage());
+                }
                 slot.stillFailed(ticker.nanos());
                 return;
             }

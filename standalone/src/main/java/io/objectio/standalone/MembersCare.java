@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.SystemScheduler;
@@ -37,6 +38,7 @@ final class MembersCare implements AutoCloseable {
     private static final Duration REPLACE_AFTER = Duration.ofSeconds(10);
     private static final Duration PERIOD = Duration.ofMillis(500);
     private static final Logger log = LoggerFactory.getLogger(MembersCare.class);
+    private static final LimitedLog limited = new LimitedLog(log);
 
     private final MetadataMembers group;
     private final MetadataDisks disks;
@@ -179,11 +181,11 @@ final class MembersCare implements AutoCloseable {
                 lastRunning.remove(member.node());
             }
         } catch (StartRefused | IOException e) {
-            log.warn("metadata member does not start node={} folder={}", member.node(), member.folder(), e);
+            limited.warn("metadata member does not start node={} folder={}", member.node(), member.folder(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            log.error("metadata member cannot be mended, it is tried again node={} folder={}", member.node(), member.folder(), e);
+            limited.error("metadata member cannot be mended, it is tried again node={} folder={}", member.node(), member.folder(), e);
         }
     }
 
@@ -221,6 +223,11 @@ final class MembersCare implements AutoCloseable {
         List<Path> folders = useless.containsAll(best) ? free(disks.all(), taken) : best;
         if (useless.containsAll(folders)) {
             useless.clear();
+            if (!folders.isEmpty()) {
+                // All were tried in vain, and each try takes a change of the group: the next round of them waits as the first did.
+                lastRunning.put(member.node(), ticker.nanos());
+                return Optional.empty();
+            }
         }
         Optional<Path> folder = Devices.spread(folders, taken.stream().map(Devices::of).toList(), Devices::of).stream()
                 .filter(free -> !useless.contains(free)).findFirst();

@@ -1,28 +1,23 @@
 package io.objectio.gateway.http;
 
+import io.objectio.common.ops.LimitedLog;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.Semaphore;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What clients may take of memory and descriptors, whose end is that of the process: so many connections, and so much for their heads and bodies. Any thread. */
 final class Admission {
-    private static final Logger log = LoggerFactory.getLogger(Admission.class);
+    private static final LimitedLog log = new LimitedLog(LoggerFactory.getLogger(Admission.class));
     /** A connection with a head at its bound takes less, so that the rest of the process has room: some 10,000 for 512 MiB. */
     private static final int HEAP_FOR_A_CONNECTION = 48 << 10;
     private static final int MOST_CONNECTIONS = 32_768;
     /** To disks, metadata and the connections to OSDs; half of all at most. */
     private static final int DESCRIPTORS_LEFT = 8_192;
-    private static final Duration SAID_EVERY = Duration.ofMinutes(1);
 
     private final int connections;
     private final Semaphore heads;
     private final BodyMemory bodies;
-    private Instant saidAt = Instant.EPOCH;
-    private long unsaid;
 
     Admission(int connections, int headBytes, long bodyBytes) {
         this.bodies = new BodyMemory(bodyBytes);
@@ -51,13 +46,5 @@ final class Admission {
     /** For a new connection. */
     HeadMemory headMemory() { return new HeadMemory(heads); }
 
-    /** A line a minute at most: a flood is not to fill the log either. */
-    synchronized void turnedAway(Instant now, String remote, String why) {
-        unsaid++;
-        if (Duration.between(saidAt, now).abs().compareTo(SAID_EVERY) >= 0) {
-            log.warn("connections turned away count={} last={} cause=\"{}\"", unsaid, remote, why);
-            saidAt = now;
-            unsaid = 0;
-        }
-    }
+    void turnedAway(String remote, String why) { log.warn("connection turned away remote={} cause=\"{}\"", remote, why); }
 }

@@ -96,7 +96,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void turnAway(ChannelHandlerContext context, String why) {
-        shared.admission().turnedAway(shared.clock().now(), address(context.channel().remoteAddress()), why);
+        shared.admission().turnedAway(address(context.channel().remoteAddress()), why);
         context.close();
     }
 

@@ -1,15 +1,15 @@
 package io.objectio.gateway.read;
 
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import java.util.concurrent.atomic.LongAdder;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Findings as log lines and counts; each damaged shard is logged as it is read. */
+/** Findings as counts, and as log lines unless they are very many. */
 public final class LoggedFindings implements Findings {
-    private static final Logger log = LoggerFactory.getLogger(LoggedFindings.class);
+    private static final LimitedLog log = new LimitedLog(LoggerFactory.getLogger(LoggedFindings.class));
 
     private final LongAdder corrupt = new LongAdder();
     private final LongAdder missing = new LongAdder();

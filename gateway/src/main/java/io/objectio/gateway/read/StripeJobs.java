@@ -1,5 +1,6 @@
 package io.objectio.gateway.read;
 
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.codec.layout.CellPiece;
 import io.objectio.codec.layout.StripeLayout;
 import io.objectio.common.cluster.PgRow;
@@ -35,6 +36,7 @@ final class StripeJobs {
     /** Half of the time for which what nobody owns any more stays at least. */
     private static final long FRESH_NANOS = Duration.ofMinutes(5).toNanos();
     private static final Logger log = LoggerFactory.getLogger(StripeJobs.class);
+    private static final LimitedLog limited = new LimitedLog(log);
 
     private final MetaClient meta;
     private final Duration deadline;
@@ -109,7 +111,7 @@ final class StripeJobs {
                 return job.by(row);
             }
         } catch (MetaUnavailableException e) {
-            log.info("shards not looked up after a failed read blob={} cause=\"{}\"", blob, e.getMessage());
+            limited.info("shards not looked up after a failed read blob={} cause=\"{}\"", blob, e.getMessage());
         }
         return job;
     }

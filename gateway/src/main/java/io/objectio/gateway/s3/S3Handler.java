@@ -1,5 +1,6 @@
 package io.objectio.gateway.s3;
 
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Ticker;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 /** A request from head to answer: target, sender, row of the table, right, operation; and every failure into one error document. */
 public final class S3Handler implements RequestHandler {
     private static final Logger log = LoggerFactory.getLogger(S3Handler.class);
+    private static final LimitedLog limited = new LimitedLog(log);
     private static final String UNKNOWN = "Unknown";
 
     private final S3Call.Doors doors;
@@ -128,7 +130,8 @@ public final class S3Handler implements RequestHandler {
     private static void fail(S3Request request, S3Response response, S3Exception error, Progress progress) throws IOException {
         progress.code = error.error().code();
         if (error.error().status() >= 500 && error.error() != S3Error.NOT_IMPLEMENTED) {
-            log.warn("request not served request={} operation={} code={} cause={}", request.id(), progress.operation, progress.code,
+            // The code is in the format, so that a flood of one hides no other.
+            limited.warn("request not served request={} operation={} code=" + progress.code + " cause={}", request.id(), progress.operation,
                     error.getCause() == null ? error.text() : error.getCause().toString());
         }
         if (response.begun()) {

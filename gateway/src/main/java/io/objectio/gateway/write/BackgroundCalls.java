@@ -1,5 +1,6 @@
 package io.objectio.gateway.write;
 
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.gateway.cluster.MetaClient;
 import io.objectio.gateway.cluster.MetaUnavailableException;
@@ -9,7 +10,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * found by repair.
  */
 final class BackgroundCalls implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(BackgroundCalls.class);
+    private static final LimitedLog log = new LimitedLog(LoggerFactory.getLogger(BackgroundCalls.class));
     private static final int MAX_RUNNING = 256;
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 

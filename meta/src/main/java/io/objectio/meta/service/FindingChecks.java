@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.state.MetaReader;
@@ -7,12 +8,11 @@ import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.RepairTask.CheckedBlob;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes checks of findings: which blobs come next, how many at a time, and what becomes of those whose check fails. One thread at a time. */
 final class FindingChecks {
-    private static final Logger log = LoggerFactory.getLogger(FindingChecks.class);
+    private static final LimitedLog log = new LimitedLog(LoggerFactory.getLogger(FindingChecks.class));
     static final int MAX_BLOBS = 64;
 
     /** For one task. */

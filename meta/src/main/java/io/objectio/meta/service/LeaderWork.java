@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.ops.LimitedLog;
 import java.util.function.Function;
 import java.time.Duration;
 import io.objectio.common.cluster.ClusterMap;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaderWork {
     private static final Logger log = LoggerFactory.getLogger(LeaderWork.class);
+    private static final LimitedLog limited = new LimitedLog(log);
     private static final int TASKS_PER_ROUND = 64;
     private static final int ROUNDS_OF_TASKS = 16;
     private static final int ROUNDS_OF_REMOVAL = 8;
@@ -194,12 +196,12 @@ final class LeaderWork {
             try {
                 MutationAnswer answer = answers.get(i).get(COMMAND_SECONDS, TimeUnit.SECONDS);
                 if (answer instanceof MutationAnswer.Refused(var error, var message)) {
-                    log.warn("the leader's own command was refused command={} error={} message={}",
+                    limited.warn("the leader's own command was refused command={} error={} message={}",
                             commands.get(i).getClass().getSimpleName(),
                             error, message);
                 }
             } catch (ExecutionException | TimeoutException e) {
-                log.info("the leader's own command had no answer, the next round looks again command={} reason={}",
+                limited.info("the leader's own command had no answer, the next round looks again command={} reason={}",
                         commands.get(i).getClass().getSimpleName(), String.valueOf(e.getMessage()));
                 all = false;
             }

@@ -1,5 +1,6 @@
 package io.objectio.protocol.rpc.netty;
 
+import io.objectio.common.ops.LimitedLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -58,6 +59,7 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     }
 
     private static final Logger log = LoggerFactory.getLogger(FrameChannel.class);
+    private static final LimitedLog limited = new LimitedLog(log);
 
     private final FrameReader reader;
     private final Handshake handshake;
@@ -151,7 +153,7 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
                 side.opened(proven);
             }
             case Outcome.Refused(var reason) -> {
-                log.warn("event=handshake-refused peer={} reason=\"{}\"", channel.remoteAddress(), reason);
+                limited.warn("event=handshake-refused peer={} reason=\"{}\"", channel.remoteAddress(), reason);
                 refused = reason;
                 closed = true;
                 var _ = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
@@ -185,14 +187,15 @@ final class FrameChannel extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof DecoderException && cause.getCause() instanceof SSLException unbelieved) {
             if (!caller && !open && isPlainFarewell(unbelieved)) {
-                log.info("event=handshake-abandoned peer={} reason=\"it left before TLS was set up\"", context.channel().remoteAddress());
+                limited.info("event=handshake-abandoned peer={} reason=\"it left before TLS was set up\"",
+                        context.channel().remoteAddress());
                 close(context.channel(), "the other side gave up");
                 return;
             }
             // BoringSSL says "General OpenSslEngine problem" where a certificate was found wanting
             String words = (unbelieved.getCause() instanceof CertificateException judged ? judged : unbelieved).getMessage();
             String reason = "no TLS with " + context.channel().remoteAddress() + ": " + words;
-            log.warn("event=tls-refused peer={} reason=\"{}\"", context.channel().remoteAddress(), words);
+            limited.warn("event=tls-refused peer={} reason=\"{}\"", context.channel().remoteAddress(), words);
             refused = caller ? reason : null;
             close(context.channel(), reason);
             return;
