@@ -97,7 +97,8 @@ abstract sealed class CachedNode {
                 };
                 number++;
             }
-            plant(durable);
+            cache = durable.clone();
+            unsynced.clear();
             locked = false;
         }
     }

@@ -1,5 +1,6 @@
 package io.objectio.osd.rebuild;
 
+import io.objectio.osd.store.Shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.codec.CodecException;
@@ -226,7 +227,7 @@ final class RebuildFixture {
     /** Encodes stripe by stripe, as a gateway does. */
     Blob blob(long number, int length) {
         StripeLayout layout = new StripeLayout(4, 2, length);
-        ByteBuffer bytes = ByteBuffer.wrap(RandomSource.seeded(number).bytes(length));
+        ByteBuffer bytes = Shards.bytes(number, length);
         List<ByteBuffer> shards = IntStream.range(0, 6).mapToObj(_ -> ByteBuffer.allocateDirect((int) layout.shardLength())).toList();
         for (int stripe = 0; stripe < layout.stripeCount(); stripe++) {
             int cell = layout.cellLength(stripe);

@@ -1,11 +1,11 @@
 package io.objectio.osd.rebuild;
 
+import io.objectio.osd.store.Shards;
 import io.objectio.protocol.rpc.RpcPeer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.checksum.Crc;
-import io.objectio.common.time.RandomSource;
 import io.objectio.osd.rebuild.RebuildFixture.Blob;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdRequest.SumBlob.Run;
@@ -49,7 +49,8 @@ class SumBlobTest {
     @ValueSource(ints = {1, 4096, 300_000, (1 << 20) + 1, 2_500_000})
     void sumsABlobThatLacksTwoShards(int length) throws Exception {
         Blob blob = fixture.stored(3, length, 1, 4);
-        byte[] bytes = RandomSource.seeded(3).bytes(length);
+        byte[] bytes = new byte[length];
+        Shards.bytes(3, length).get(bytes);
         int half = length / 2;
 
         OsdResponse.BlobSummed summed = (OsdResponse.BlobSummed) sum(blob, length, List.of(new Run(0, half), new Run(half, length - half)));

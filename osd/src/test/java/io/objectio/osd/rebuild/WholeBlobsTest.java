@@ -1,5 +1,6 @@
 package io.objectio.osd.rebuild;
 
+import io.objectio.osd.store.Shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.checksum.Crc;
@@ -15,14 +16,12 @@ import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.PgId;
-import io.objectio.common.time.RandomSource;
 import io.objectio.osd.rebuild.RebuildFixture.Blob;
 import io.objectio.osd.scrub.BlobCheck.Outcome;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.RpcException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -71,7 +70,7 @@ class WholeBlobsTest {
                 .check(RebuildFixture.PG, blob.id());
     }
 
-    private static int plainCrc(long number, int length) { return Crc.of(ByteBuffer.wrap(RandomSource.seeded(number).bytes(length))); }
+    private static int plainCrc(long number, int length) { return Crc.of(Shards.bytes(number, length)); }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 4096, 300_000, 1 << 20, (1 << 20) + 1, 2_500_000})

@@ -1,5 +1,6 @@
 package io.objectio.osd.store;
 
+import java.nio.ByteOrder;
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.buffer.CountedPayload;
 import io.objectio.common.buffer.Payload;
@@ -23,9 +24,15 @@ public final class Shards {
     }
 
     public static ByteBuffer bytes(long seed, int length) {
-        byte[] bytes = new byte[length];
-        new SplittableRandom(seed).nextBytes(bytes);
-        return ByteBuffer.allocateDirect(length).put(bytes).flip();
+        // Not nextBytes, which was a seventh of the processor time of these tests.
+        long[] words = new long[Math.ceilDiv(length, Long.BYTES)];
+        SplittableRandom random = new SplittableRandom(seed);
+        for (int i = 0; i < words.length; i++) {
+            words[i] = random.nextLong();
+        }
+        ByteBuffer bytes = ByteBuffer.allocateDirect(words.length * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        bytes.asLongBuffer().put(words);
+        return bytes.slice(0, length);
     }
 
     public static Bytes manifest(ShardId shard) { return Bytes.of(("owner of " + shard).getBytes(StandardCharsets.UTF_8)); }
