@@ -224,9 +224,8 @@ final class MembersCare implements AutoCloseable {
         if (useless.containsAll(folders)) {
             useless.clear();
             if (!folders.isEmpty()) {
-                // All were tried in vain, and each try takes a change of the group: the next round of them waits as the first did.
+                // All were tried in vain, and each try takes a change of the group: should this one fail too, the next waits as the first did.
                 lastRunning.put(member.node(), ticker.nanos());
-                return Optional.empty();
             }
         }
         Optional<Path> folder = Devices.spread(folders, taken.stream().map(Devices::of).toList(), Devices::of).stream()

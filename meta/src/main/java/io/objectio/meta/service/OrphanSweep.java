@@ -197,7 +197,7 @@ final class OrphanSweep {
         // Behind its own stop it counts on, so that one word of an operator does for all disks; the state lets nothing go.
         boolean ownStop = false;
         for (DiskId disk : disks) {
-            if (!owed.isEmpty() && calm(door.map())) {
+            if (!owed.isEmpty() && !(ownStop && stopped()) && calm(door.map())) {
                 for (DiskId first : Set.copyOf(owed)) {
                     early.add(first);
                     ownStop |= sweep(first, ownStop);
