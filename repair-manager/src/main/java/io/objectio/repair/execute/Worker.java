@@ -130,7 +130,13 @@ public final class Worker implements AutoCloseable {
         see(tools.meta().map(leased.mapEpoch()));
         for (RepairTask task : leased.tasks()) {
             held.put(task.lease(), task);
-            threads.execute(() -> work(task));
+            try {
+                threads.execute(() -> work(task));
+            } catch (OutOfMemoryError noThread) {
+                // Its lease would be renewed for ever; the leader takes back what is not named.
+                held.remove(task.lease());
+                throw noThread;
+            }
         }
     }
 

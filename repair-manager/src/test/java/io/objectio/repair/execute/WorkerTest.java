@@ -1,5 +1,6 @@
 package io.objectio.repair.execute;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.objectio.repair.execute.FakeCluster.PG;
 import static io.objectio.repair.execute.FakeCluster.blob;
 import static io.objectio.repair.execute.FakeCluster.disk;
@@ -80,6 +81,21 @@ class WorkerTest {
         assertThat(cluster.lacking()).isEmpty();
         assertThat(cluster.problems).isEmpty();
         assertThat(cluster.shardsRead).isEqualTo(4_000);
+    }
+
+    @Test
+    @DisplayName("S25: a task for which there is no thread is not kept from other workers")
+    void holdsNoTaskThatItCannotBegin() {
+        FakeCluster cluster = filled(1, 0, 10);
+        cluster.lose(3, 7);
+        ExecutorService noThreads = Executors.newCachedThreadPool(_ -> {
+            throw new OutOfMemoryError("unable to create native thread, says a test");
+        });
+        try (Worker worker = new Worker(CONFIG, new NodeId("repair1"), RUNS.incrementAndGet(),
+                new MetaDoor(cluster, List.of(FakeCluster.META), Ticker.system()), cluster, Ticker.system(), noThreads)) {
+            assertThatThrownBy(worker::report).isInstanceOf(OutOfMemoryError.class);
+            assertThat(worker.tasks()).isZero();
+        }
     }
 
     @Test
