@@ -26,7 +26,7 @@ final class ShardReads {
         this.gate = gate;
         this.reader = reader;
         this.inventory = inventory;
-        this.smallReader = new SmallShardsReader(parts.log().table(), parts.log().reader(), parts.memory(), parts.way());
+        this.smallReader = new SmallShardsReader(parts);
     }
 
     long served() { return served.get(); }

@@ -51,12 +51,14 @@ final class SmallShardsReader {
     private final SegmentReader segments;
     private final ReadMemory memory;
     private final RightOfWay way;
+    private final WorkPool pool;
 
-    SmallShardsReader(ShardTable table, SegmentReader segments, ReadMemory memory, RightOfWay way) {
-        this.table = table;
-        this.segments = segments;
-        this.memory = memory;
-        this.way = way;
+    SmallShardsReader(StoreParts parts) {
+        this.table = parts.log().table();
+        this.segments = parts.log().reader();
+        this.memory = parts.memory();
+        this.way = parts.way();
+        this.pool = parts.backgroundReads();
     }
 
     ShardsRead read(List<ShardId> shards) {
@@ -120,6 +122,7 @@ final class SmallShardsReader {
     private List<Run> readRuns(List<List<Wanted>> requests, ByteBuffer buffer) {
         List<Run> runs = new ArrayList<>();
         for (List<Wanted> neighbours : requests) {
+            pool.goesOn();
             runs.add(readRun(neighbours, buffer, runs.isEmpty() ? 0 : runs.getLast().end()));
         }
         return runs;

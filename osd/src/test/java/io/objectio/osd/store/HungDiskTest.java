@@ -1,5 +1,8 @@
 package io.objectio.osd.store;
 
+import io.objectio.osd.disk.SlowReads;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -170,6 +173,33 @@ class HungDiskTest extends FaultyStoreFixture {
     }
 
     /** Only for calls that stand still by now: one that reaches the disk later has a later deadline. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @DisplayName("S5: a disk that answers each read is not called hung, however many of them a scrub or a rebuild asks at once")
+    void manySlowReadsAreNoHang(boolean scrub) throws Exception {
+        SlowReads slow = new SlowReads(disk);
+        try (DiskStore store = open(slow, indexes)) {
+            for (int i = 0; i < 20; i++) {
+                assertThat(get(put(store, i))).isInstanceOf(WriteResult.Stored.class);
+            }
+            int length = 4 << 20;
+            assertThat(get(putLarge(store.openShardWrite("connection", Shards.head(Shards.id(99), length)), 99, length)))
+                    .isInstanceOf(WriteResult.Stored.class);
+            slow.beforeEach = () -> {
+                nanos.addAndGet(CONFIG.failures().ioDeadline().toNanos() / 3);
+                store.tick();
+            };
+
+            if (scrub) {
+                assertThat(verify(store, 99)).isInstanceOf(ShardVerification.Intact.class);
+            } else {
+                get(store.readSmall(Stream.of(0, 5, 10, 15).map(Shards::id).toList())).bytes().release();
+            }
+            assertThat(Duration.ofNanos(nanos.get())).isGreaterThan(CONFIG.failures().ioDeadline());
+            assertThat(store.stats().state()).isEqualTo(DiskState.HEALTHY);
+        }
+    }
+
     private void passTheDeadline(DiskStore store) {
         nanos.addAndGet(CONFIG.failures().ioDeadline().toNanos());
         store.tick();
