@@ -204,7 +204,11 @@ record Problem(boolean urgent, String what, String next) {
         }
         return switch (disk.state()) {
             case HEALTHY, DRAINING -> Optional.empty();
-            case SUSPECT -> Optional.of(new Problem(false, which + ": it is used and watched.", "look at its kernel messages: dmesg"));
+            case SUSPECT -> Optional.of(new Problem(false, which + ": it is used and watched.", disk.errorText().equals(DiskReport.SLOW)
+                    ? "objectio-cli osd disk-status -o wide has its times; if it lasts, replace it: objectio-cli osd disk-fail "
+                            + disk.osd() + " "
+                            + disk.path()
+                    : "look at its kernel messages: dmesg"));
             case FULL -> Optional.of(new Problem(false, which + ": it takes no new shards.", MAKE_ROOM));
             case AWAY -> Optional.of(new Problem(false, which + ".", "mount it again, and it comes back by itself; or replace it:"
                     + " objectio-cli osd disk-fail " + disk.osd() + " " + disk.path()));

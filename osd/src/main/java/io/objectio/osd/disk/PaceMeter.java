@@ -9,6 +9,9 @@ public final class PaceMeter {
     private static final int KEPT = 256;
     /** Fewer say nothing. */
     static final int MIN_SAMPLES = 20;
+    /** But for so many of a second or more, one after the other: no minute holds many such. Calls at one time may have waited for a disk to spin up. */
+    private static final int LONG_IN_A_ROW = 3;
+    private static final int LONG_MICROS = 1_000_000;
     private static final long RECENT_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final Ticker ticker;
@@ -34,12 +37,21 @@ public final class PaceMeter {
         int filled = (int) Math.min(count, KEPT);
         int[] recent = new int[filled];
         int kept = 0;
-        for (int i = 0; i < filled; i++) {
+        int inARow = 0;
+        long lastEnd = 0;
+        for (long number = count - filled; number < count; number++) {
+            int i = (int) (number % KEPT);
             if (now - endedAt[i] < RECENT_NANOS) {
                 recent[kept++] = micros[i];
+                if (micros[i] < LONG_MICROS) {
+                    inARow = 0;
+                } else if (inARow == 0 || endedAt[i] - lastEnd >= micros[i] * 1000L) {
+                    inARow++;
+                    lastEnd = endedAt[i];
+                }
             }
         }
-        if (kept < MIN_SAMPLES) {
+        if (kept < MIN_SAMPLES && inARow < LONG_IN_A_ROW) {
             return 0;
         }
         Arrays.sort(recent, 0, kept);

@@ -76,7 +76,7 @@ public final class DiskReports {
         if (cause.startsWith(KEEPS_FAILING)) {
             return KEEPS_FAILING;
         }
-        return cause.startsWith(SLOW) ? "slow" : cause.startsWith(DiskCondition.HANGS) ? "I/O timeout" : "I/O error";
+        return cause.startsWith(SLOW) ? DiskReport.SLOW : cause.startsWith(DiskCondition.HANGS) ? "I/O timeout" : "I/O error";
     }
 
     /** The cluster's word for the disk's own. */

@@ -1,5 +1,6 @@
 package io.objectio.osd.disk;
 
+import org.junit.jupiter.api.DisplayName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,5 +31,24 @@ class PaceMeterTest {
         assertThat(meter.middle()).as("the newest 256").isEqualTo(200);
         nanos.addAndGet(61_000_000_000L);
         assertThat(meter.middle()).as("long ago").isZero();
+    }
+
+    @Test
+    @DisplayName("a disk that is too slow for twenty calls in a minute has a pace, and one that had to spin up has none")
+    void aFewLongCallsInARowAreEnough() {
+        nanos.addAndGet(8_000_000_000L);
+        for (int i = 0; i < 4; i++) {
+            meter.ended(0);
+        }
+        assertThat(meter.middle()).isZero();
+
+        for (int i = 0; i < 3; i++) {
+            calls(1, 1_500_000);
+            calls(1, 100);
+        }
+        assertThat(meter.middle()).as("with quick ones in between").isZero();
+
+        calls(10, 15_000_000);
+        assertThat(meter.middle()).isEqualTo(15_000_000);
     }
 }
