@@ -1,5 +1,6 @@
 package io.objectio.cli.output;
 
+import java.util.regex.Pattern;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Writes views to stdout in the wanted format. */
 public final class Printer {
     private static final JsonMapper JSON = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+    /** JSON may have them as they are, and some terminals obey them. */
+    private static final Pattern HIGH_CONTROL = Pattern.compile("[\\x7f-\\x9f]");
 
     private final PrintWriter out;
     private final boolean colour;
@@ -23,7 +26,8 @@ public final class Printer {
     public void print(View view, Format format) {
         switch (format) {
             case table, wide -> view.table(format == Format.wide, colour).forEach(line -> out.print(line + "\n"));
-            case json -> out.print(JSON.writeValueAsString(document(view)) + "\n");
+            case json -> out.print(HIGH_CONTROL.matcher(JSON.writeValueAsString(document(view)))
+                    .replaceAll(found -> "\\\\u%04X".formatted((int) found.group().charAt(0))) + "\n");
             case yaml -> out.print(Yaml.text(document(view)));
         }
         out.flush();

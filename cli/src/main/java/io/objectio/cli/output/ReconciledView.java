@@ -36,7 +36,7 @@ public record ReconciledView(boolean dryRun, long blobs, long placed, long objec
                 + " shards that are elsewhere than the metadata says, or nowhere");
         if (!left.isEmpty()) {
             lines.add("Left:        " + Units.count(left.size()) + " that could not be taken in");
-            left.forEach(one -> lines.add("  " + one));
+            left.forEach(one -> lines.add("  " + Cell.of(one).text()));
         }
         lines.add("");
         lines.add(dryRun

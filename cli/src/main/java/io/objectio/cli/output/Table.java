@@ -1,5 +1,6 @@
 package io.objectio.cli.output;
 
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,20 +31,21 @@ final class Table {
     /** The lines without their ends, the header first. */
     List<String> lines(boolean colour) {
         List<String> lines = new ArrayList<>();
-        lines.add(line(columns.stream().map(column -> Cell.of(column.title)).toList(), false));
+        int[] widths = IntStream.range(0, columns.size()).map(this::width).toArray();
+        lines.add(line(columns.stream().map(column -> Cell.of(column.title)).toList(), widths, false));
         for (List<Cell> row : rows) {
-            lines.add(line(row, colour));
+            lines.add(line(row, widths, colour));
         }
         return lines;
     }
 
-    private String line(List<Cell> cells, boolean colour) {
+    private static String line(List<Cell> cells, int[] widths, boolean colour) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < cells.size(); i++) {
             Cell cell = cells.get(i);
             line.append(colour ? cell.tone().paint(cell.text()) : cell.text());
             if (i < cells.size() - 1) {
-                line.repeat(' ', width(i) - cell.text().length());
+                line.repeat(' ', widths[i] - cell.text().length());
             }
         }
         return line.toString();

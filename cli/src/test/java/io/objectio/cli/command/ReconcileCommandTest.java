@@ -14,11 +14,11 @@ class ReconcileCommandTest {
     void addsUpWhatEachRequestDidAndSaysWhatComesNext() {
         console.store
                 .answer(new AdminRequest.Reconcile("", false, true),
-                        new Reconciled("1", 2000, 2500, 3, 0, 0, List.of("a/b: its bytes are missing")))
+                        new Reconciled("1", 2000, 2500, 3, 0, 0, List.of("a/b\u001b[2K: its bytes are missing")))
                 .answer(new AdminRequest.Reconcile("1", false, true), new Reconciled("", 0, 2500, 0, 57, 12_300_000, List.of()));
         assertThat(console.ask("meta", "reconcile", "--uploads")).as("something is left").isEqualTo(8);
         assertThat(console.out).contains("Looked at:   2,000 blobs", "Taken in:    57 objects", "12.3MB", "Mended:      3 shards",
-                "  a/b: its bytes are missing",
+                "  a/b\\x1b[2K: its bytes are missing",
                 "gc resume");
     }
 

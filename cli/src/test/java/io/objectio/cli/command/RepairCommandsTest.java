@@ -1,5 +1,7 @@
 package io.objectio.cli.command;
 
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskState;
@@ -154,15 +156,28 @@ class RepairCommandsTest {
     void repairLost() {
         console.store.answer(new AdminRequest.ListLostObjects(""), lostPage("photos/a", "a"))
                 .answer(new AdminRequest.ListLostObjects("photos/a"), lostPage("photos/b"))
-                .answer(new AdminRequest.ListLostObjects("photos/b"), lostPage("", "c\u001b[2J\n"));
+                .answer(new AdminRequest.ListLostObjects("photos/b"), lostPage("", "c\u001b[2J\n\u009b"));
 
         assertThat(console.ask("repair", "lost", "--limit", "2")).isEqualTo(9);
         assertThat(console.out.lines()).containsExactly("SIZE      LOST      OBJECT", "900B      400B      photos/a",
-                "900B      400B      photos/c\\x1b[2J\\x0a");
+                "900B      400B      photos/c\\x1b[2J\\x0a\\x9b");
         assertThat(console.ask("repair", "lost", "--limit", "1")).isEqualTo(9);
         assertThat(console.out).endsWith("photos/a\n... and more: --limit 0 shows all\n");
         assertThat(console.ask("repair", "lost", "--limit", "0", "-o", "json")).isEqualTo(9);
-        assertThat(console.out).contains("repair.lost/v1", "\"more\" : false", "\"lost_bytes\" : 400", "c\\u001B[2J\\n");
+        assertThat(console.out).contains("repair.lost/v1", "\"more\" : false", "\"lost_bytes\" : 400", "c\\u001B[2J\\n\\u009B");
+        assertThat(console.ask("repair", "lost", "--limit", "0", "-o", "yaml")).isEqualTo(9);
+        assertThat(console.out).contains("c\\u001b[2J\\n\\u009b");
+    }
+
+    /** With the widths of the columns taken anew for each row, this took longer than its limit. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void repairLostListsAHundredThousandObjects() {
+        console.store.answer(new AdminRequest.ListLostObjects(""),
+                lostPage("", IntStream.range(0, 100_000).mapToObj(Integer::toString).toArray(String[]::new)));
+
+        assertThat(console.ask("repair", "lost", "--limit", "0")).isEqualTo(9);
+        assertThat(console.out).hasLineCount(100_001);
     }
 
     @Test
