@@ -121,12 +121,9 @@ class_archive() { # $1: name of the program; prints a flag on each line
 run_java() { # $1: name of the program, then more flags, its main class and its arguments; this process becomes it
     program=$1
     shift
-    # Java tells a full disk from a broken one only by the text of the error, which must not be translated.
-    if [ -n "${LC_ALL:-}" ]; then
-        export LANG="$LC_ALL"
-        unset LC_ALL LC_CTYPE LC_NUMERIC LC_TIME LC_COLLATE LC_MONETARY LC_PAPER LC_NAME LC_ADDRESS LC_TELEPHONE LC_MEASUREMENT LC_IDENTIFICATION
-    fi
-    export LC_MESSAGES=C
+    # Java tells a full disk from a broken one only by the text of the error, which must not be translated. Keys and paths are UTF-8, under cron and systemd too.
+    unset LANGUAGE
+    export LC_ALL=C.UTF-8
     IFS='
 ' # of all white space only this divides flags: the path of this folder may have blanks
     # shellcheck disable=SC2046

@@ -42,6 +42,15 @@ class LaunchersTest {
                 .containsSequence("-cp", home.resolve("lib") + "/*").endsWith("two words", "");
     }
 
+    /** Java takes the encoding of arguments and paths from the locale, and the texts of errors too. */
+    @ParameterizedTest
+    @ValueSource(strings = {"LANG=", "LC_ALL=C", "LANG=de_DE.UTF-8"})
+    void keysAndPathsAreUtf8InAnyLocale(String locale) throws Exception {
+        Files.writeString(home.resolve("jre/bin/java"), "#!/bin/sh\nlocale charmap\necho \"language=${LANGUAGE:-}\"\n");
+        assertThat(run(0, "env", "-u", "LC_ALL", "-u", "LC_CTYPE", "LANGUAGE=de", locale, home.resolve("bin/objectio-cli").toString()))
+                .containsExactly("UTF-8", "language=");
+    }
+
     /** Cron mails what is printed, and nothing else. */
     @Test
     void cronSaysWhatFailedAndNothingElse() throws Exception {
