@@ -1,85 +1,20 @@
 package io.objectio.meta.service;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskState;
-import io.objectio.common.id.BlobId;
-import io.objectio.common.id.BucketId;
-import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
-import io.objectio.common.time.RandomSource;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.meta.state.StateDriver;
-import io.objectio.protocol.meta.DiskMount;
-import io.objectio.protocol.meta.MetaRequest;
-import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
-import io.objectio.protocol.meta.MutationAnswer;
-import io.objectio.protocol.osd.OsdRequest;
-import io.objectio.protocol.osd.OsdResponse;
-import io.objectio.protocol.osd.OsdResponse.ShardEntry;
-import io.objectio.protocol.rpc.Message;
-import io.objectio.protocol.rpc.Rpc;
-import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Passes over the inventories, against a real state and OSDs that list what the test put there. */
-class OrphanSweepTest {
-    private static final long MIB = 1L << 20;
-
-    private final StateDriver driver = new StateDriver();
-    private final BucketId bucket = driver.createBucket("photos");
-    private final Map<DiskId, NavigableMap<ShardId, Long>> stored = new HashMap<>();
-    private final List<DiskId> listings = new ArrayList<>();
-    private Set<DiskId> silent = Set.of();
-    private boolean timeCounts = true;
-    private boolean listingFails;
-    private boolean repairing;
-    private boolean comparing;
-    private Runnable afterACommand = () -> {};
-    /** Questions that are answered before the leader is gone. */
-    private int views = Integer.MAX_VALUE;
-    private final OrphanSweep sweep = new OrphanSweep(Duration.ofHours(6), new OrphanSweep.Door() {
-        @Override
-        public <T> T view(Function<MetaReader, T> question) {
-            if (views-- <= 0) {
-                throw new CompletionException(new IllegalStateException("not the leader"));
-            }
-            return driver.reading(question);
-        }
-
-        @Override
-        public ClusterMap map() { return view(MetaReader::map); }
-
-        @Override
-        public MutationAnswer submit(Command command) {
-            MutationAnswer answer = driver.lead(command);
-            afterACommand.run();
-            return answer;
-        }
-
-        @Override
-        public Optional<String> waits() { return Optional.of("the clock jumped").filter(_ -> !timeCounts); }
-    }, rpc(), _ -> repairing, disk -> !(comparing && disk.id().equals(StateDriver.disk(1))), Runnable::run, RandomSource.seeded(1));
-
+/** What a pass over the inventories condemns, and what it does not believe. */
+class OrphanSweepTest extends OrphanSweepFixture {
     @Test
     @DisplayName("R26: the space of uploads that never came to an end is given back, and no other")
     void condemnsWhatBrokenUploadsLeftInAllPagesAndNothingElse() {
@@ -217,17 +152,6 @@ class OrphanSweepTest {
     }
 
     @Test
-    @DisplayName("R26: a store that is started anew every few hours is swept all the same")
-    void passesSoonAfterAStart() {
-        store(1, new ShardId(StateDriver.PG, driver.nextBlob(), 0), MIB);
-        driver.renewSession();
-        sweep.tick(true, driver.reading(MetaReader::map), 0);
-        assertThat(condemned(1)).isEmpty();
-        sweep.tick(true, driver.reading(MetaReader::map), Duration.ofMinutes(10).toNanos());
-        assertThat(condemned(1)).hasSize(1);
-    }
-
-    @Test
     void anOperatorsWordDuringAPassHolds() {
         store(1, new ShardId(StateDriver.PG, driver.nextBlob(), 0), 30 * 1024 * MIB);
         driver.renewSession();
@@ -249,17 +173,6 @@ class OrphanSweepTest {
     }
 
     @Test
-    @DisplayName("R26: a majority that is lost for a moment every few hours does not put the pass off for ever")
-    void passesThoughNobodyLeadsForAWholeInterval() {
-        store(1, new ShardId(StateDriver.PG, driver.nextBlob(), 0), MIB);
-        driver.renewSession();
-        for (int hour = 0; hour < 12; hour++) {
-            sweep.tick(hour % 5 != 0, driver.reading(MetaReader::map), Duration.ofHours(hour).toNanos());
-        }
-        assertThat(condemned(1)).hasSize(1);
-    }
-
-    @Test
     void whileTheClockIsInDoubtOrADiskDoesNotAnswerNothingGoes() {
         store(1, new ShardId(StateDriver.PG, driver.nextBlob(), 0), MIB);
         driver.renewSession();
@@ -272,75 +185,6 @@ class OrphanSweepTest {
         listingFails = false;
         sweep.pass(_ -> true);
         assertThat(condemned(1)).hasSize(1);
-    }
-
-    @Test
-    @DisplayName("R26: a disk that gives no answer does not keep the others from being swept")
-    void goesOnBehindASilentDisk() {
-        store(2, new ShardId(StateDriver.PG, driver.nextBlob(), 1), MIB);
-        driver.renewSession();
-        silent = Set.of(StateDriver.disk(1), StateDriver.disk(3));
-
-        sweep.pass(_ -> true);
-
-        assertThat(condemned(2)).hasSize(1);
-    }
-
-    @Test
-    void copiesOfAGroupUnderRepairStay() {
-        driver.put(bucket, "kept", 10);
-        ShardId copy = store(8, new ShardId(StateDriver.PG, blobOf("kept"), 0), 10);
-        sweep.tick(true, driver.reading(MetaReader::map), 0);
-        repairing = true;
-        sweep.tick(true, driver.reading(MetaReader::map), Duration.ofMinutes(10).toNanos());
-        assertThat(condemned(8)).isEmpty();
-        repairing = false;
-        sweep.tick(true, driver.reading(MetaReader::map), Duration.ofHours(1).toNanos());
-        assertThat(condemned(8)).as("long before the next pass").containsExactly(copy);
-    }
-
-    @Test
-    @DisplayName("D7: a disk that is back and misses one call is asked again after a rest, not in hours and not at once")
-    void aReturnedDiskThatGaveNoAnswerIsAskedAgain() {
-        ShardId copy = returnWithACopy(() -> sweep.tick(true, driver.reading(MetaReader::map), 0));
-        listingFails = true;
-        sweep.tick(true, driver.reading(MetaReader::map), 1);
-        listingFails = false;
-        sweep.tick(true, driver.reading(MetaReader::map), 2);
-        assertThat(condemned(8)).isEmpty();
-
-        sweep.tick(false, driver.reading(MetaReader::map), Duration.ofHours(1).toNanos());
-        sweep.pass(_ -> false);
-        assertThat(condemned(8)).containsExactly(copy);
-    }
-
-    @Test
-    @DisplayName("D7: a disk that comes back during a pass of days is the next one")
-    void aReturnedDiskDoesNotWaitForThePassToEnd() {
-        List<Boolean> swept = new ArrayList<>();
-        sweep.pass(_ -> {
-            if (swept.isEmpty()) {
-                returnWithACopy(() -> sweep.tick(false, driver.reading(MetaReader::map), 0));
-                sweep.tick(false, driver.reading(MetaReader::map), 1);
-            }
-            swept.add(!condemned(8).isEmpty());
-            return false;
-        });
-        assertThat(swept).startsWith(false, true);
-    }
-
-    @Test
-    @DisplayName("D7: a disk whose sweep takes hours is not owed the next one when it ends")
-    void aLongSweepIsNotRepeated() {
-        store(1, new ShardId(StateDriver.PG, driver.nextBlob(), 0), MIB);
-        driver.renewSession();
-        sweep.tick(false, driver.reading(MetaReader::map), 0);
-        afterACommand = () -> sweep.tick(false, driver.reading(MetaReader::map), Duration.ofHours(2).toNanos());
-        sweep.pass(_ -> true);
-
-        assertThat(listings).containsOnlyOnce(StateDriver.disk(1));
-        sweep.pass(_ -> false);
-        assertThat(listings).containsOnlyOnce(StateDriver.disk(1));
     }
 
     @Test
@@ -361,97 +205,5 @@ class OrphanSweepTest {
         sweep.tick(true, driver.reading(MetaReader::map), Duration.ofHours(1).toNanos());
         assertThat(driver.<Long>reading(reader -> reader.orphanBytes(StateDriver.disk(1)))).isEqualTo(orphans * 3 * MIB);
         assertThat(sweep.alarm()).isEmpty();
-    }
-
-    private ShardId returnWithACopy(Runnable whileItIsFailed) {
-        driver.put(bucket, "kept", 10);
-        driver.submitWithout(new Mutation.DiskChanged(StateDriver.disk(8), StateDriver.LIFE, DiskState.FAILED, "EIO"));
-        whileItIsFailed.run();
-        driver.submitWithout(new Mutation.DiskCompared(StateDriver.disk(8), StateDriver.LIFE, new DiskMount(List.of(12L))));
-        return store(8, new ShardId(StateDriver.PG, blobOf("kept"), 0), 20 * 1024 * MIB);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    @DisplayName("A second copy outlives the comparison of the disk that is named for its shard, and goes if that disk has it")
-    void copiesWaitForComparisons(boolean lost) {
-        driver.put(bucket, "kept", 10);
-        ShardId copy = store(8, new ShardId(StateDriver.PG, blobOf("kept"), 0), 10);
-        comparing = true;
-        sweep.pass(_ -> true);
-        assertThat(condemned(8)).isEmpty();
-
-        if (lost) {
-            driver.submitWithout(new Mutation.ShardsLost(StateDriver.disk(1), StateDriver.LIFE, List.of(copy)));
-        }
-        comparing = false;
-        sweep.tick(true, driver.reading(MetaReader::map), 0);
-        assertThat(condemned(8)).isEqualTo(lost ? List.of() : List.of(copy));
-    }
-
-    /** It may bring back all that was made anew elsewhere, which is more than any cap. */
-    @Test
-    void aDiskThatFailedAndIsBackIsLookedThroughOnceNothingMoves() {
-        ShardId copy = returnWithACopy(() -> sweep.tick(true, driver.reading(MetaReader::map), 0));
-        repairing = true;
-        sweep.tick(true, driver.reading(MetaReader::map), 1);
-        assertThat(condemned(8)).isEmpty();
-        repairing = false;
-        views = 0;
-        sweep.tick(true, driver.reading(MetaReader::map), 2);
-        views = Integer.MAX_VALUE;
-        sweep.tick(true, driver.reading(MetaReader::map), 3);
-        assertThat(condemned(8)).containsExactly(copy);
-    }
-
-    @Test
-    @DisplayName("R26: where no pass comes to its end, the last disk is looked through all the same")
-    void reachesEveryDiskThoughPassesEndEarly() {
-        store(8, new ShardId(StateDriver.PG, driver.nextBlob(), 0), MIB);
-        driver.renewSession();
-        for (int pass = 0; pass < 100; pass++) {
-            views = 8;
-            sweep.tick(true, driver.reading(MetaReader::map), pass * Duration.ofHours(6).toNanos());
-        }
-        assertThat(condemned(8)).hasSize(1);
-    }
-
-    private BlobId blobOf(String key) { return ((MetaResponse.ObjectFound) driver.lookup(bucket, key)).blobs().getFirst().blob(); }
-
-    private ShardId store(int disk, ShardId shard, long bytes) {
-        stored.computeIfAbsent(StateDriver.disk(disk), _ -> new TreeMap<>()).put(shard, bytes);
-        return shard;
-    }
-
-    private List<ShardId> condemned(int disk) {
-        return ((MetaResponse.CondemnedAre) driver.ask(new MetaRequest.GetCondemned(StateDriver.disk(disk), 10_000))).shards();
-    }
-
-    private Rpc rpc() {
-        return new Rpc() {
-            @Override
-            public CompletableFuture<Message> call(String address, Message request, Duration deadline) {
-                OsdRequest.ListShards list = (OsdRequest.ListShards) request;
-                return silent.contains(list.disk())
-                        ? CompletableFuture.failedFuture(new RpcException(RpcException.Code.CONNECTION_LOST, "as the test says"))
-                        : CompletableFuture.completedFuture(list(list));
-            }
-
-            @Override
-            public void close() {}
-        };
-    }
-
-    private Message list(OsdRequest.ListShards list) {
-        assertThat(list.lookAtFiles()).as("hours of seeks on a full disk").isFalse();
-        listings.add(list.disk());
-        if (listingFails) {
-            return new OsdResponse.Refused(OsdResponse.Reason.DISK_AWAY, "as the test says");
-        }
-        NavigableMap<ShardId, Long> all = stored.computeIfAbsent(list.disk(), _ -> new TreeMap<>());
-        NavigableMap<ShardId, Long> behind = list.after().map(after -> all.tailMap(after, false)).orElse(all);
-        return new OsdResponse.ShardPage(
-                behind.entrySet().stream().limit(list.limit()).map(entry -> new ShardEntry(entry.getKey(), entry.getValue(), 0)).toList(),
-                behind.size() > list.limit());
     }
 }
