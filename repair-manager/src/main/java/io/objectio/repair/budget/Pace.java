@@ -41,6 +41,8 @@ public final class Pace {
     private static final double FIRST_SHARE = 0.34;
     /** A quarter of the time of one call: a slot of a million small blobs still ends within hours. */
     private static final double LEAST = 0.25;
+    /** As long as OSDs remember clients' requests. A call that would earn more has waited for one slow disk, and all others would rest for it. */
+    private static final long LONGEST_REST_NANOS = Duration.ofSeconds(10).toNanos();
     /** Fewer requests than this say nothing of a p99. */
     private static final int MIN_SAMPLES = 50;
     /** Answers faster than this are nobody's complaint. */
@@ -145,7 +147,9 @@ public final class Pace {
 
     /** How long to rest after a call that took so long. endangered: the next loss would be data. */
     public synchronized Duration rest(Duration took, boolean endangered) {
-        return level >= 1 || endangered ? Duration.ZERO : Duration.ofNanos((long) (took.toNanos() * (1 / level - 1)));
+        return level >= 1 || endangered
+                ? Duration.ZERO
+                : Duration.ofNanos(Math.min(LONGEST_REST_NANOS, (long) (took.toNanos() * (1 / level - 1))));
     }
 
     /** For people. */

@@ -72,6 +72,7 @@ class PaceTest {
 
         assertThat(pace.calls()).isEqualTo(1);
         assertThat(pace.rest(Duration.ofMillis(100), false)).isEqualTo(Duration.ofMillis(300));
+        assertThat(pace.rest(Duration.ofSeconds(50), false)).as("after a call to a slow disk").hasSeconds(10);
     }
 
     @Test
