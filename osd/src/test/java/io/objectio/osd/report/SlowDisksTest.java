@@ -59,6 +59,21 @@ class SlowDisksTest {
     }
 
     @Test
+    @DisplayName("A disk that is slow whenever it has work is not called HEALTHY in each pause: its wait doubles up to an hour, and is forgiven after one")
+    void eachRelapseDoublesTheWait() {
+        for (int wait : List.of(20, 40, 80, 160, 320, 640, 1280, 1280)) {
+            after(3, new DiskPace(90_000, 20_000), PEERS);
+            assertThat(after(wait - 1, DiskPace.UNKNOWN, PEERS)).isEqualTo(DiskState.SUSPECT);
+            assertThat(after(1, DiskPace.UNKNOWN, PEERS)).isEqualTo(DiskState.HEALTHY);
+        }
+
+        after(1280, PEERS, PEERS);
+
+        assertThat(after(3, new DiskPace(90_000, 20_000), PEERS)).isEqualTo(DiskState.SUSPECT);
+        assertThat(after(20, PEERS, PEERS)).isEqualTo(DiskState.HEALTHY);
+    }
+
+    @Test
     void isNotSlowWhereNobodyKnowsBetterOrMinds() {
         assertThat(after(5, new DiskPace(90_000, 900_000), DiskPace.UNKNOWN)).as("too few peers").isEqualTo(DiskState.HEALTHY);
         assertThat(after(5, DiskPace.UNKNOWN, PEERS)).as("nothing was done").isEqualTo(DiskState.HEALTHY);
