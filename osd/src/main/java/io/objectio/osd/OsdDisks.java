@@ -42,6 +42,8 @@ final class OsdDisks implements Disks, AutoCloseable {
     private static final Duration RETRY_SOON = Duration.ofSeconds(1);
     /** For what a person has to mend: each try opens files and may write a line to the log. */
     private static final Duration RETRY_REFUSED = Duration.ofSeconds(30);
+    /** For an opening that broke off anywhere: it may still hold the disk's lock, and each try would count as a mount. */
+    private static final Duration NO_RETRY = Duration.ofDays(36_500);
     /** A store sees its own files return within a second; what is there after three is something else. */
     private static final int LOOKS_BEFORE_REPLACING = 3;
 
@@ -232,6 +234,10 @@ final class OsdDisks implements Disks, AutoCloseable {
             boolean broken = e.reason() == DiskRefused.Reason.SUPERBLOCK_LOST || e.reason() == DiskRefused.Reason.IO_ERROR;
             refused(slot, broken ? DiskState.FAILED : DiskState.AWAY, String.valueOf(e.getMessage()),
                     passing ? RETRY_SOON : RETRY_REFUSED);
+        } catch (OutOfMemoryError | NoClassDefFoundError e) {
+            // The second is a class that met the first while it was set up. Neither says anything of the disk.
+            log.error("no memory or thread to open a disk path={}", slot.path(), e);
+            refused(slot, DiskState.AWAY, "the OSD lacked memory or threads to open it; restart it with more: " + e.getMessage(), NO_RETRY);
         } catch (RuntimeException e) {
             log.error("disk cannot be opened path={}", slot.path(), e);
             refused(slot, DiskState.FAILED, String.valueOf(e.getMessage()), RETRY_REFUSED);

@@ -22,9 +22,10 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class OsdDisksTest {
     private final CompletableFuture<Void> diskAnswers = new CompletableFuture<>();
+    private final ManualTime time = new ManualTime();
     private final OsdDisks disks = new OsdDisks(OsdNodeFixture.OSD, List.of(Path.of("/no/disk")), (_, _) -> {
         diskAnswers.join();
-        throw new IllegalStateException("no disk");
+        throw new OutOfMemoryError("unable to create native thread");
     }, _ -> {}, new OsdDisks.Watcher() {
         @Override
         public void opened(DiskIdentity disk, DiskState state) {}
@@ -37,7 +38,7 @@ class OsdDisksTest {
 
         @Override
         public void refused(Path path, Optional<DiskId> last, DiskState state) {}
-    }, Optional::empty, new ManualTime());
+    }, Optional::empty, time);
 
     @BeforeEach
     void beginOpening() { disks.tick(); }
@@ -54,6 +55,16 @@ class OsdDisksTest {
         diskAnswers.complete(null);
 
         assertThat(closing.join(Duration.ofSeconds(20))).isTrue();
+    }
+
+    @Test
+    void aDiskThatTheProcessHadNoThreadForSaysSoAndIsLeftAlone() {
+        diskAnswers.complete(null);
+
+        DiskSlot slot = disks.slots().getFirst();
+        await().untilAsserted(() -> assertThat(slot.cause()).contains("unable to create native thread"));
+        assertThat(slot.state()).isEqualTo(DiskState.AWAY);
+        assertThat(slot.beginOpening(time.nanos() + Duration.ofDays(1).toNanos())).isFalse();
     }
 
     @Test

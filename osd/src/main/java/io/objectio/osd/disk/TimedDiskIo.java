@@ -8,16 +8,22 @@ public final class TimedDiskIo extends ForwardingDiskIo {
     private final Ticker ticker;
     private final PaceMeter reads;
     private final PaceMeter syncs;
+    private final Runnable begins;
 
-    public TimedDiskIo(DiskIo io, Ticker ticker, PaceMeter reads, PaceMeter syncs) {
+    /** begins: run before each call, on its thread. The deadline for hanging is for one call, and a job may make hundreds. */
+    public TimedDiskIo(DiskIo io, Ticker ticker, PaceMeter reads, PaceMeter syncs, Runnable begins) {
         super(io);
+        this.begins = begins;
         this.ticker = ticker;
         this.reads = reads;
         this.syncs = syncs;
     }
 
     @Override
-    long before(Call call, Path path) { return call == Call.READ || call == Call.SYNC ? ticker.nanos() : 0; }
+    long before(Call call, Path path) {
+        begins.run();
+        return call == Call.READ || call == Call.SYNC ? ticker.nanos() : 0;
+    }
 
     @Override
     void after(Call call, long before) {

@@ -1,5 +1,7 @@
 package io.objectio.osd.rebuild;
 
+import java.util.concurrent.Executor;
+import io.objectio.common.lifecycle.VitalPool;
 import io.objectio.codec.ErasureCodec;
 import io.objectio.codec.layout.StripeLayout;
 import io.objectio.common.id.BlobId;
@@ -26,8 +28,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -58,7 +58,6 @@ public final class Rebuilds implements Rebuilder {
     /** Blobs made together: one group for the log, or two. */
     private static final int SMALL_AT_ONCE = 128;
     private static final long SMALL_BYTES_AT_ONCE = 4 << 20;
-    private static final long KEEP_ALIVE_SECONDS = 10;
     private static final long MAX_BLOB_BYTES = 64L << 20;
     private static final Duration CALL_DEADLINE = Duration.ofSeconds(10);
     private static final Duration MEMORY_PATIENCE = Duration.ofSeconds(30);
@@ -72,10 +71,8 @@ public final class Rebuilds implements Rebuilder {
     private final WriteFence fence;
     private final Calls calls;
     private final SilentSources silent;
-    private final ThreadPoolExecutor small = new ThreadPoolExecutor(SMALL_THREADS, SMALL_THREADS, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(), LowPriority.threads("rebuild-"));
-    private final ThreadPoolExecutor single = new ThreadPoolExecutor(BLOBS_AT_ONCE, BLOBS_AT_ONCE, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(), LowPriority.threads("rebuild-one-"));
+    private final Executor small = new VitalPool(SMALL_THREADS, new LinkedBlockingQueue<>(), LowPriority.threads("rebuild-"));
+    private final Executor single = new VitalPool(BLOBS_AT_ONCE, new LinkedBlockingQueue<>(), LowPriority.threads("rebuild-one-"));
     private final BlobSums blobSums;
     private final AtomicInteger requests = new AtomicInteger();
     private final Map<BlobId, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
@@ -89,8 +86,6 @@ public final class Rebuilds implements Rebuilder {
         this.calls = new Calls(rpc, scheduler, CALL_DEADLINE);
         this.silent = new SilentSources(scheduler);
         this.blobSums = new BlobSums(memory, rpc, scheduler);
-        small.allowCoreThreadTimeOut(true);
-        single.allowCoreThreadTimeOut(true);
     }
 
     @Override

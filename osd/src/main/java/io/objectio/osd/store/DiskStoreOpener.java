@@ -176,7 +176,7 @@ public final class DiskStoreOpener {
             LogConfig logConfig = fitted(config.log(), space.reserveBytes());
             PaceMeter reads = new PaceMeter(ticker);
             PaceMeter writes = new PaceMeter(ticker);
-            DiskIo timed = new TimedDiskIo(new OwnDiskIo(io, there), ticker, reads, writes);
+            DiskIo timed = new TimedDiskIo(new OwnDiskIo(io, there), ticker, reads, writes, WorkPool::goesOn);
             SyncMethod method = readOnly ? SyncMethod.NONE : syncs.choose(layout.log());
             segments = Optional
                     .of(new SegmentSet(timed, layout, current.disk(), current.cluster(), clock, random, logConfig.maxOpenSegments(),

@@ -45,8 +45,6 @@ final class Inventory {
     }
 
     private boolean isFileGone(ShardId shard, IndexEntry entry) throws DiskIoException, IndexException {
-        // On a disk that turns, a page of these takes longer than an I/O may.
-        parts.backgroundReads().goesOn();
         try {
             if (parts.io().identify(parts.layout().largeFile(shard, entry.fileNumber())).isPresent()) {
                 return false;

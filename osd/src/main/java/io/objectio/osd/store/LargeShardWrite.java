@@ -232,7 +232,6 @@ final class LargeShardWrite implements ShardWrite {
             }
             whole.close();
             file = Optional.empty();
-            pool.goesOn();
             store.io().syncDirectory(store.layout().largeDirectory(shard()));
         } catch (DiskIoException e) {
             return file.isPresent() ? discard(failed(e)) : unlink(failed(e));

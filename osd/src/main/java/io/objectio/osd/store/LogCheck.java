@@ -86,7 +86,7 @@ final class LogCheck {
             Optional<SegmentReader.Blocks> blocks = parts.way().withArm(() -> parts.way().forRepair(length,
                     () -> parts.log().reader().readOnce(from.segment(), begin, taken.get().buffer().slice(0, length))));
             if (blocks.isPresent()) {
-                return new LogWalk(blocks.get(), parts.log().table(), from).upTo(end, parts.backgroundReads()::goesOn);
+                return new LogWalk(blocks.get(), parts.log().table(), from).upTo(end, WorkPool::goesOn);
             }
             // What a segment held that is not known has moved, or the inventory has it as lost.
             return parts.log().hasSegment(from.segment())

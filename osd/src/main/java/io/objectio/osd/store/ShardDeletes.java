@@ -69,7 +69,6 @@ final class ShardDeletes {
 
     private boolean unlink(Queue<Path> files) {
         while (!files.isEmpty() && gate.mayDelete()) {
-            parts.backgroundFiles().goesOn();
             try {
                 LargeFiles.unlink(parts.io(), files.remove());
             } catch (DiskIoException e) {

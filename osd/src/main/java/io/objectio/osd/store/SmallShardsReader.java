@@ -51,14 +51,12 @@ final class SmallShardsReader {
     private final SegmentReader segments;
     private final ReadMemory memory;
     private final RightOfWay way;
-    private final WorkPool pool;
 
     SmallShardsReader(StoreParts parts) {
         this.table = parts.log().table();
         this.segments = parts.log().reader();
         this.memory = parts.memory();
         this.way = parts.way();
-        this.pool = parts.backgroundReads();
     }
 
     ShardsRead read(List<ShardId> shards) {
@@ -122,7 +120,6 @@ final class SmallShardsReader {
     private List<Run> readRuns(List<List<Wanted>> requests, ByteBuffer buffer) {
         List<Run> runs = new ArrayList<>();
         for (List<Wanted> neighbours : requests) {
-            pool.goesOn();
             runs.add(readRun(neighbours, buffer, runs.isEmpty() ? 0 : runs.getLast().end()));
         }
         return runs;

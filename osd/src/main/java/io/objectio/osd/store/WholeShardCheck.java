@@ -31,7 +31,6 @@ final class WholeShardCheck {
     private final SegmentReader segments;
     private final DiskHealth health;
     private final ErrorLog errors;
-    private final WorkPool pool;
     private final BufferPool checks = new BufferPool("checks of shards", BUFFER_BYTES, CHECKS_AT_ONCE);
 
     WholeShardCheck(StoreParts parts) {
@@ -40,7 +39,6 @@ final class WholeShardCheck {
         this.segments = parts.log().reader();
         this.health = parts.health();
         this.errors = parts.errors();
-        this.pool = parts.backgroundReads();
     }
 
     /** Present or Corrupt, or Busy for want of memory; empty if the place is gone. */
@@ -76,7 +74,6 @@ final class WholeShardCheck {
         CRC32C whole = new CRC32C();
         String bad = "";
         for (long at = 0; at < entry.dataLength(); at += CHECK_BYTES) {
-            pool.goesOn();
             int wanted = (int) Math.min(CHECK_BYTES, entry.dataLength() - at);
             Optional<ByteBuffer> piece = piece(shard, entry, at, wanted, buffer);
             if (piece.isEmpty()) {

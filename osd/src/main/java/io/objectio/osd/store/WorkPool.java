@@ -1,5 +1,6 @@
 package io.objectio.osd.store;
 
+import io.objectio.common.lifecycle.VitalPool;
 import io.objectio.common.lifecycle.LowPriority;
 import io.objectio.common.time.Ticker;
 import java.util.Optional;
@@ -22,7 +23,8 @@ import java.util.function.Supplier;
 final class WorkPool implements AutoCloseable {
     /** For work that is bounded elsewhere. */
     static final int UNBOUNDED = 0;
-    private static final long KEEP_ALIVE_SECONDS = 10;
+    /** On a pool's thread: that pool. */
+    private static final ScopedValue<WorkPool> OWN = ScopedValue.newInstance();
 
     private record Running(long since, Consumer<String> giveUp) {}
 
@@ -49,10 +51,8 @@ final class WorkPool implements AutoCloseable {
 
     private WorkPool(int threads, int maxQueued, Ticker ticker, ThreadFactory factory) {
         this.ticker = ticker;
-        this.executor = new ThreadPoolExecutor(threads, threads, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
-                maxQueued == UNBOUNDED ? new LinkedBlockingQueue<>() : new ArrayBlockingQueue<>(maxQueued),
-                factory);
-        executor.allowCoreThreadTimeOut(true);
+        this.executor = new VitalPool(threads, maxQueued == UNBOUNDED ? new LinkedBlockingQueue<>() : new ArrayBlockingQueue<>(maxQueued),
+                worker -> factory.newThread(() -> ScopedValue.where(OWN, this).run(worker)));
     }
 
     /** Runs the work and completes with what it returns, or with what hung makes of the reason when it is given up; empty if the queue is full. */
@@ -115,12 +115,15 @@ final class WorkPool implements AutoCloseable {
         }
     }
 
-    /** The work on this thread does not hang: its time counts from now. */
-    void goesOn() {
-        running.computeIfPresent(Thread.currentThread(), (_, work) -> new Running(ticker.nanos(), work.giveUp()));
+    /** The work on this thread, if it is a pool's, does not hang: its time counts from now. Each call to the disk says so. */
+    static void goesOn() {
+        if (OWN.isBound()) {
+            WorkPool pool = OWN.get();
+            pool.running.computeIfPresent(Thread.currentThread(), (_, work) -> new Running(pool.ticker.nanos(), work.giveUp()));
+        }
     }
 
-    /** When the longest-running work began, in ticker nanoseconds. */
+    /** When the work that has stood still the longest last went on, in ticker nanoseconds. */
     Optional<Long> oldest() {
         return running.values().stream().map(Running::since).min(Long::compare);
     }

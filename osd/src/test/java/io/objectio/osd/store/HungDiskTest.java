@@ -1,6 +1,6 @@
 package io.objectio.osd.store;
 
-import io.objectio.osd.disk.SlowReads;
+import io.objectio.osd.disk.SlowCalls;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +12,7 @@ import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.segment.LogConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -51,7 +52,7 @@ class HungDiskTest extends FaultyStoreFixture {
             store.tick();
         }
         assertThat(store.stats().errorCount()).as("for whoever sees it HEALTHY again").isEqualTo(1);
-        assertThat(threadsOfTheDisk()).as("threads given up are not replaced").isBetween(2L, MOST_THREADS);
+        assertThat(threadsOfTheDisk().count()).as("threads given up are not replaced").isBetween(2L, MOST_THREADS);
         assertThat(verify(store, 1)).as("what can be read is still a source").isInstanceOf(ShardVerification.Intact.class);
         disk.resume();
         store.close();
@@ -172,12 +173,11 @@ class HungDiskTest extends FaultyStoreFixture {
         await().untilAsserted(disk::assertNothingOpen);
     }
 
-    /** Only for calls that stand still by now: one that reaches the disk later has a later deadline. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @DisplayName("S5: a disk that answers each read is not called hung, however many of them a scrub or a rebuild asks at once")
     void manySlowReadsAreNoHang(boolean scrub) throws Exception {
-        SlowReads slow = new SlowReads(disk);
+        SlowCalls slow = new SlowCalls(disk);
         try (DiskStore store = open(slow, indexes)) {
             for (int i = 0; i < 20; i++) {
                 assertThat(get(put(store, i))).isInstanceOf(WriteResult.Stored.class);
@@ -185,10 +185,7 @@ class HungDiskTest extends FaultyStoreFixture {
             int length = 4 << 20;
             assertThat(get(putLarge(store.openShardWrite("connection", Shards.head(Shards.id(99), length)), 99, length)))
                     .isInstanceOf(WriteResult.Stored.class);
-            slow.beforeEach = () -> {
-                nanos.addAndGet(CONFIG.failures().ioDeadline().toNanos() / 3);
-                store.tick();
-            };
+            slow.beforeRead = () -> takePartOfTheDeadline(store);
 
             if (scrub) {
                 assertThat(verify(store, 99)).isInstanceOf(ShardVerification.Intact.class);
@@ -200,13 +197,41 @@ class HungDiskTest extends FaultyStoreFixture {
         }
     }
 
+    @Test
+    @DisplayName("S5: nor is one that answers each of the calls that make a large shard's folder and file")
+    void slowCallsForALargeShardAreNoHang() throws Exception {
+        SlowCalls slow = new SlowCalls(disk);
+        try (DiskStore store = open(slow, indexes)) {
+            slow.beforeAny = () -> {
+                if (Thread.currentThread().getName().startsWith("file-")) {
+                    takePartOfTheDeadline(store);
+                }
+            };
+
+            assertThat(get(putLarge(store, 1))).isInstanceOf(WriteResult.Stored.class);
+
+            assertThat(store.stats().state()).isEqualTo(DiskState.HEALTHY);
+        }
+    }
+
+    /** Under half, as a durable write comes here twice. What the disk's other threads are doing ends first: time that jumps would make any of it seem to hang. */
+    private void takePartOfTheDeadline(DiskStore store) {
+        Thread slow = Thread.currentThread();
+        Set<Thread.State> idle = Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
+        await().pollInterval(Duration.ofMillis(1))
+                .until(() -> threadsOfTheDisk().allMatch(thread -> thread.equals(slow) || idle.contains(thread.getState())));
+        nanos.addAndGet(CONFIG.failures().ioDeadline().toNanos() * 2 / 5);
+        store.tick();
+    }
+
+    /** Only for calls that stand still by now: one that reaches the disk later has a later deadline. */
     private void passTheDeadline(DiskStore store) {
         nanos.addAndGet(CONFIG.failures().ioDeadline().toNanos());
         store.tick();
     }
 
-    private long threadsOfTheDisk() {
+    private Stream<Thread> threadsOfTheDisk() {
         String ofThisDisk = "[a-z]+-" + root.getFileName() + "(-[0-9]+)?";
-        return Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().matches(ofThisDisk)).count();
+        return Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().matches(ofThisDisk));
     }
 }

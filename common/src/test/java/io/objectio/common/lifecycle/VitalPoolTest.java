@@ -1,0 +1,32 @@
+package io.objectio.common.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import org.junit.jupiter.api.Test;
+
+class VitalPoolTest {
+    private final List<String> faults = new ArrayList<>();
+    /** Its threads want a stack that no system gives. */
+    private final VitalPool pool = new VitalPool(1, new LinkedBlockingQueue<>(), Thread.ofPlatform().stackSize(1L << 60).factory(),
+            (what, _) -> faults.add(what));
+
+    @Test
+    void workWithoutAThreadEndsTheProcess() {
+        pool.execute(() -> {});
+
+        assertThat(faults).singleElement().asString().contains("TasksMax");
+    }
+
+    @Test
+    void workAfterTheCloseIsOnlyRefused() {
+        pool.close();
+
+        assertThatThrownBy(() -> pool.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
+        assertThat(faults).isEmpty();
+    }
+}
