@@ -70,6 +70,7 @@ class DiskAdministrationTest {
     private final List<AutoCloseable> resources = new ArrayList<>();
     private final List<ControlDisk> orders = new CopyOnWriteArrayList<>();
     private OsdResponse.DiskControlled answer = new OsdResponse.DiskControlled(new DiskId(7, 7), true, "made");
+    private volatile OsdId atItsAddress = OSD;
     private String meta = "";
 
     @BeforeEach
@@ -79,7 +80,7 @@ class DiskAdministrationTest {
         meta = node.address();
         resources.add(fixture.network.serve("osd1", (request, _) -> {
             if (request instanceof OsdRequest.Glance) {
-                return CompletableFuture.completedFuture(new OsdResponse.Glanced(OSD, List.of()));
+                return CompletableFuture.completedFuture(new OsdResponse.Glanced(atItsAddress, List.of()));
             }
             if (request instanceof ControlDisk order && !order.dryRun()) {
                 orders.add(order);
@@ -141,6 +142,14 @@ class DiskAdministrationTest {
 
     private List<AdminResponse.Disk> disks() throws Exception {
         return ((AdminResponse.DisksAre) fixture.ask(meta, new AdminRequest.ListDisks(Optional.of(OSD)))).disks();
+    }
+
+    @Test
+    void anotherOsdAtItsAddressIsToldNothing() throws Exception {
+        atItsAddress = new OsdId("osd2");
+
+        assertThat(init("/mnt/new", false, true).refusal()).contains("osd1 does not answer at local:osd1, or another OSD does");
+        assertThat(orders).isEmpty();
     }
 
     @Test

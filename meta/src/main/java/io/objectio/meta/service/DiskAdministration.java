@@ -228,6 +228,11 @@ final class DiskAdministration {
         if (!place.refusal().isEmpty()) {
             return new AdminResponse.DiskChangePlan(osd, place.path(), place.steps(), place.refusal(), false);
         }
+        // The orders name a path, which an OSD that has taken over the address may have too.
+        if (!RollCall.answers(place.osd().get(), rpc)) {
+            return new AdminResponse.DiskChangePlan(osd, place.path(), place.steps(), osd + " does not answer at "
+                    + place.osd().get().address() + ", or another OSD does; nothing was done. Start it, and try again", false);
+        }
         // A path says little of what is mounted there: the OSD tells which disk it is, and the deed is for that one alone.
         OsdResponse.DiskControlled answer = order(place.osd(),
                 new OsdRequest.ControlDisk(OsdRequest.NO_DISK, place.path(), action, place.next(), force, true));

@@ -37,6 +37,11 @@ record RollCall(Set<OsdId> silent, List<WrongBlobs> wrong) {
                 answers.values().stream().flatMap(answer -> answer.join().stream()).flatMap(answer -> answer.wrong().stream()).toList());
     }
 
+    /** Whether this OSD, and no other, answers at its address. Blocking. */
+    static boolean answers(OsdRow osd, Rpc rpc) {
+        return call(osd, rpc).join().isPresent();
+    }
+
     private static CompletableFuture<Optional<Glanced>> call(OsdRow osd, Rpc rpc) {
         return rpc.call(osd.address(), new OsdRequest.Glance(), DEADLINE)
                 .handle((answer, _) -> answer instanceof Glanced one && one.osd().equals(osd.id()) ? Optional.of(one) : Optional.empty());
