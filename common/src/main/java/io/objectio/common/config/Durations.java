@@ -12,13 +12,15 @@ public final class Durations {
     private static final long[] BELOW = {Long.MAX_VALUE, 24, 60, 60, 1000};
     private static final long[] MILLIS = {86_400_000, 3_600_000, 60_000, 1000, 1};
     private static final String[] UNITS = {"d", "h", "m", "s", "ms"};
+    /** Deadlines are sums of nanoseconds, which overflow at 292 years. */
+    private static final Duration LONGEST = Duration.ofDays(36_500);
 
     private Durations() {}
 
     /**
      * Parses days, hours, minutes, seconds and milliseconds, in this order, each at most once, whole numbers without spaces or signs.
      *
-     * @throws IllegalArgumentException with a sentence for people if the text is anything else
+     * @throws IllegalArgumentException with a sentence for people if the text is anything else, or more than a hundred years
      */
     public static Duration parse(String text) {
         Matcher matcher = FORM.matcher(text);
@@ -39,6 +41,9 @@ public final class Durations {
             }
             millis += count * MILLIS[i];
             first = false;
+        }
+        if (millis > LONGEST.toMillis()) {
+            throw new IllegalArgumentException("too long: '" + text + "' (at most " + text(LONGEST) + ", a hundred years)");
         }
         return Duration.ofMillis(millis);
     }

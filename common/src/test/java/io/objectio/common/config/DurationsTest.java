@@ -30,6 +30,13 @@ class DurationsTest {
         assertThatThrownBy(() -> Durations.parse(text)).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("not a duration");
     }
 
+    @Test
+    void refusesANeverThatWouldOverflowAsADeadline() {
+        assertThat(Durations.parse("36500d").toNanos()).isLessThan(Long.MAX_VALUE / 2);
+        assertThatThrownBy(() -> Durations.parse("999999d")).isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("at most 36500d");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"0s", "200ms", "30s", "5m", "1h30m", "1d2h3m4s5ms"})
     void writesWhatItReads(String text) { assertThat(Durations.text(Durations.parse(text))).isEqualTo(text); }
