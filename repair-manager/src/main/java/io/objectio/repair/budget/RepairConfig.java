@@ -2,6 +2,7 @@ package io.objectio.repair.budget;
 
 import io.objectio.common.config.ByteRate;
 import io.objectio.common.config.ByteSize;
+import io.objectio.common.config.Durations;
 import java.time.Duration;
 
 /**
@@ -19,6 +20,8 @@ import java.time.Duration;
  */
 public record RepairConfig(int tasks, int calls, int callsPerDisk, int batchBlobs, ByteSize batchBytes, ByteRate bytesPerSecond,
         ByteRate bytesPerSecondPerDisk, Duration deadline, Duration poll) {
+    /** A third of a task's lease, which only reports renew. */
+    private static final long LONGEST_POLL_MILLIS = 5000;
     public static final RepairConfig DEFAULT = new RepairConfig(8, 12, 5, 120, new ByteSize(16L << 20), new ByteRate(0), new ByteRate(0),
             Duration.ofSeconds(60), Duration.ofSeconds(1));
 
@@ -29,6 +32,10 @@ public record RepairConfig(int tasks, int calls, int callsPerDisk, int batchBlob
                     + callsPerDisk
                     + " batch_blobs=" + batchBlobs + " (1..256) batch_bytes=" + batchBytes + " (to 64MiB) deadline=" + deadline + " poll="
                     + poll);
+        }
+        if (poll.toMillis() > LONGEST_POLL_MILLIS) {
+            throw new IllegalArgumentException("[repair] poll=" + Durations.text(poll)
+                    + " is too long, at most 5s: the metadata service takes its tasks from a manager that has not reported for 15 s");
         }
     }
 }
