@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class VitalPoolTest {
     private final List<String> faults = new ArrayList<>();
-    /** Its threads want a stack that no system gives. */
-    private final VitalPool pool = new VitalPool(1, new LinkedBlockingQueue<>(), Thread.ofPlatform().stackSize(1L << 60).factory(),
+    private final VitalPool pool = new VitalPool(1, new LinkedBlockingQueue<>(), _ -> {
+        throw new OutOfMemoryError("unable to create native thread");
+    },
             (what, _) -> faults.add(what));
 
     @Test
