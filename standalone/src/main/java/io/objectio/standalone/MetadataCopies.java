@@ -75,9 +75,12 @@ final class MetadataCopies implements AutoCloseable {
         this.ownDevice = Devices.of(metadata);
     }
 
-    /** Begins when the node runs; the caller goes on. */
-    synchronized void begin() {
+    /** Begins when the node runs; the caller waits only for a new store's first copies, which a stop could not make up for. */
+    synchronized void begin() throws IOException {
         followDisks();
+        if (!node.get().folderCopy().possible()) {
+            round();
+        }
         scheduler.schedule(FIRST, this::round);
         scheduler.repeat(PERIOD, this::round);
         scheduler.repeat(SCRUB_PERIOD, this::beginScrubs);

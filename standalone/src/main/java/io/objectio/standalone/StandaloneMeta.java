@@ -105,8 +105,12 @@ final class StandaloneMeta implements AutoCloseable {
     }
 
     /** From when on the store is remembered as made: a copy must not bring it back as one that is not. */
-    void beginCopies() {
-        copies.ifPresentOrElse(MetadataCopies::begin, members::keepStoreFiles);
+    void beginCopies() throws IOException {
+        if (copies.isPresent()) {
+            copies.get().begin();
+        } else {
+            members.keepStoreFiles();
+        }
     }
 
     /** Ratis would end the process without a word to the user. */

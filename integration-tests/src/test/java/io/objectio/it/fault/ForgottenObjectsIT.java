@@ -187,6 +187,14 @@ class ForgottenObjectsIT {
     }
 
     @Test
+    void aNewStoreThatIsStoppedAtOnceHasItsCopies() throws Exception {
+        try (StandaloneProcess store = StandaloneProcess.start(folder.resolve("data"))) {
+            assertThat(store.stop()).as(store.text()).isZero();
+            assertThat(copies()).as(store.text()).hasSize(3);
+        }
+    }
+
+    @Test
     @DisplayName("After a recovery from old metadata, meta reconcile brings back every object that was acknowledged since, in packs, alone and in parts")
     void whatOnlyTheDisksKnowIsTakenInAgain() throws Exception {
         Path data = folder.resolve("data");
