@@ -1,6 +1,7 @@
 package io.objectio.meta.raft;
 
 import io.objectio.common.files.FileLookup;
+import io.objectio.common.files.Shortage;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import java.io.IOException;
@@ -55,7 +56,7 @@ final class StateFolder<R> {
         try {
             state = opener.open(directory);
         } catch (IOException e) {
-            return restore(directory + " does not open (" + e.getMessage() + ")");
+            return restore(notOpened(e, "does not open"));
         }
         Optional<String> why;
         try {
@@ -68,7 +69,7 @@ final class StateFolder<R> {
                 // Its own work in the background may have met the damage first.
                 opener.open(directory).close();
             } catch (IOException damaged) {
-                return restore(directory + " does not open again (" + damaged.getMessage() + ")");
+                return restore(notOpened(damaged, "does not open again"));
             }
             throw e;
         }
@@ -77,6 +78,17 @@ final class StateFolder<R> {
         }
         state.close();
         return restore(why.get());
+    }
+
+    /** The damage in words. A shortage is none: a checkpoint would not open either, and the only good state must not be put aside for it. */
+    private String notOpened(IOException failure, String what) throws StartRefused {
+        boolean space = Shortage.SPACE.caused(failure);
+        if (space || Shortage.DESCRIPTORS.caused(failure)) {
+            throw new StartRefused(ExitCode.REFUSED, "The metadata state in " + directory + " cannot be opened for lack of "
+                    + (space ? "space or inodes (df, df -i)" : "file descriptors (ulimit -n)")
+                    + ". Keep the folder as it is, and start again when there are more.", failure);
+        }
+        return directory + " " + what + " (" + failure.getMessage() + ")";
     }
 
     private Optional<Checkpoints.Checkpoint> checkpointAt(LogPosition installed) throws IOException {

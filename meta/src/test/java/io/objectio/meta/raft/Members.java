@@ -53,16 +53,19 @@ final class Members {
 
     private Members() {}
 
-    static Member startAlone(Path directory) throws Exception {
+    static Member startAlone(Path directory) throws Exception { return startAlone(directory, new TestState.Opener()); }
+
+    static Member startAlone(Path directory, TestState.Opener opener) throws Exception {
         int port = FreePorts.one();
         NodeId node = new NodeId("meta1");
         RaftMemberConfig.Peer self = new RaftMemberConfig.Peer(node, "127.0.0.1:" + port, "local:" + node);
         return start(new RaftMemberConfig(self, directory, new RaftMemberConfig.Begin.AsGroup(List.of(self), Optional.empty()),
-                Optional.empty(), "127.0.0.1", port, RaftTimeouts.DEFAULT, Optional.empty(), List.of()));
+                Optional.empty(), "127.0.0.1", port, RaftTimeouts.DEFAULT, Optional.empty(), List.of()), opener);
     }
 
-    static Member start(RaftMemberConfig config) throws Exception {
-        TestState.Opener opener = new TestState.Opener();
+    static Member start(RaftMemberConfig config) throws Exception { return start(config, new TestState.Opener()); }
+
+    private static Member start(RaftMemberConfig config, TestState.Opener opener) throws Exception {
         List<String> faults = new CopyOnWriteArrayList<>();
         FaultHandler handler = (what, cause) -> {
             log.error("fault: {}", what, cause);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.files.Rot;
 import io.objectio.common.lifecycle.StartRefused;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,8 @@ import org.apache.ratis.util.Daemon;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A group of one with real Ratis. */
 class RaftMemberTest {
@@ -149,6 +152,26 @@ class RaftMemberTest {
         StableFiles.deleteTree(folder.resolve("snapshots"));
         assertThatThrownBy(() -> Members.startAlone(folder)).isInstanceOf(StartRefused.class)
                 .hasMessageContaining("--join").hasMessageContaining("state");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"No space left on device, df -i", "Disk quota exceeded, df -i", "Too many open files, ulimit -n"})
+    void aShortageIsNotTakenForDamage(String errno, String advice) throws Exception {
+        Path folder = directory.resolve("m");
+        try (Members.Member member = Members.startAlone(folder)) {
+            member.awaitReady();
+            member.putNow("one");
+            member.raft().checkpoint().get(20, TimeUnit.SECONDS);
+        }
+        TestState.Opener opener = new TestState.Opener();
+        opener.beforeOpen = () -> {
+            throw new IOException("While open a file for appending: LOG: " + errno);
+        };
+
+        assertThatThrownBy(() -> Members.startAlone(folder, opener)).isInstanceOf(StartRefused.class).hasMessageContaining(advice)
+                .hasMessageNotContaining("--join");
+
+        assertThat(folder.resolve("state.damaged")).doesNotExist();
     }
 
     @Test

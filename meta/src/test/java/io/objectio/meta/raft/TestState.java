@@ -29,6 +29,7 @@ final class TestState implements ReplicatedState<Long> {
 
     static final class Opener implements StateOpener<Long> {
         volatile Optional<TestState> last = Optional.empty();
+        volatile Closeable beforeOpen = () -> {};
 
         @Override
         public ReplicatedState<Long> create(Path directory) throws IOException {
@@ -41,6 +42,7 @@ final class TestState implements ReplicatedState<Long> {
 
         @Override
         public ReplicatedState<Long> open(Path directory) throws IOException {
+            beforeOpen.close();
             TestState state = new TestState(directory);
             state.load();
             last = Optional.of(state);

@@ -1,6 +1,7 @@
 package io.objectio.osd.disk;
 
 import io.objectio.common.files.FileLookup;
+import io.objectio.common.files.Shortage;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskIoException.Kind;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -264,20 +264,19 @@ public final class FileDiskIo implements DiskIo {
     static DiskIoException failure(String operation, Path path, IOException cause) {
         // Its own message is the path once more.
         String text = cause instanceof NoSuchFileException ? "no such file or directory" : String.valueOf(cause.getMessage());
-        String lower = text.toLowerCase(Locale.ROOT);
         Kind kind = switch (cause) {
             case NoSuchFileException _ -> Kind.NOT_FOUND;
             case NotDirectoryException _ -> Kind.NOT_FOUND;
             case FileAlreadyExistsException _ -> Kind.EXISTS;
             case java.nio.file.AccessDeniedException _ -> Kind.DENIED;
             default -> {
-                if (lower.contains("no space left") || lower.contains("quota exceeded")) {
+                if (Shortage.SPACE.caused(cause)) {
                     yield Kind.NO_SPACE;
                 }
-                if (lower.contains("too many open files")) {
+                if (Shortage.DESCRIPTORS.caused(cause)) {
                     yield Kind.NO_DESCRIPTOR;
                 }
-                yield lower.contains("read-only file system") || cause.getCause() instanceof ReadOnlyFileSystemException
+                yield text.contains("Read-only file system") || cause.getCause() instanceof ReadOnlyFileSystemException
                         ? Kind.DENIED
                         : Kind.FAILED;
             }

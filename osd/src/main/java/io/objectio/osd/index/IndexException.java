@@ -1,5 +1,6 @@
 package io.objectio.osd.index;
 
+import io.objectio.common.files.Shortage;
 import io.objectio.osd.disk.DiskEvent;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -17,13 +18,11 @@ public final class IndexException extends Exception {
         return getCause() instanceof RocksDBException failure && failure.getStatus() != null
         // RocksDB has no code for a quota.
                 && (failure.getStatus().getSubCode() == Status.SubCode.NoSpace
-                        || String.valueOf(failure.getMessage()).contains("quota exceeded"));
+                        || Shortage.SPACE.caused(failure));
     }
 
     /** Whether the process only lacked a descriptor. */
-    public boolean noDescriptor() {
-        return String.valueOf(getMessage()).contains("Too many open files");
-    }
+    public boolean noDescriptor() { return Shortage.DESCRIPTORS.caused(this); }
 
     /** Whether its files do not match their checksums: that stays until it is made anew. */
     public boolean damaged() {
