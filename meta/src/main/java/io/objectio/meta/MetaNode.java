@@ -196,8 +196,11 @@ public final class MetaNode implements AutoCloseable {
         Running now = running.get();
         running = Optional.empty();
         now.service().close();
-        now.member().close();
-        now.memory().close();
+        try {
+            now.member().close();
+        } finally {
+            now.memory().close();
+        }
         log.info("metadata node stopped node={}", config.node());
     }
 }

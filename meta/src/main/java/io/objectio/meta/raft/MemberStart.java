@@ -23,6 +23,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.server.storage.StorageImplUtils;
@@ -252,10 +253,11 @@ final class MemberStart<R> {
     private static boolean alone(RaftServer.Division division) { return division.getRaftConf().getAllPeers().size() == 1; }
 
     private static Optional<GuardWatch.Look> look(RaftServer.Division division) {
-        if (division.getInfo().getLifeCycleState().isClosingOrClosed()) {
+        RaftLog raftLog = division.getRaftLog();
+        // After a failed write Ratis closes the log alone.
+        if (division.getInfo().getLifeCycleState().isClosingOrClosed() || (raftLog instanceof RaftLogBase base && !base.isOpened())) {
             return Optional.empty();
         }
-        RaftLog raftLog = division.getRaftLog();
         TermIndex flushed = raftLog.getTermIndex(raftLog.getFlushIndex());
         Optional<LogPosition> position = Optional.ofNullable(flushed).map(found -> new LogPosition(found.getTerm(), found.getIndex()));
         return Optional.of(new GuardWatch.Look(new GuardKeeper.Observed(position, division.getInfo().getCurrentTerm()), alone(division)));

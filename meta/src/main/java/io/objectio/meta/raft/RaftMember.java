@@ -8,6 +8,7 @@ import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.SystemScheduler;
 import io.objectio.common.time.Ticker;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -347,9 +348,17 @@ public final class RaftMember<R> implements AutoCloseable {
         member.guard().stopObserving();
         guardThread.close();
         member.machine().closing();
-        member.server().close();
-        markCleanStop(member);
-        member.guard().close();
+        // Whatever fails: open files would keep the file system from being checked, and the lock would keep the member's next life out.
+        try (MemberFolder _ = member.folder(); Closeable _ = this::endAnswers; GuardKeeper _ = member.guard()) {
+            member.server().close();
+            markCleanStop(member);
+        } finally {
+            RatisExits.unregister(faults);
+            ready.completeExceptionally(new StartRefused(ExitCode.FAILED, "the metadata member was closed before it was ready"));
+        }
+    }
+
+    private void endAnswers() {
         answers.shutdown();
         try {
             if (!answers.awaitTermination(5, TimeUnit.SECONDS)) {
@@ -358,9 +367,6 @@ public final class RaftMember<R> implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        member.folder().close();
-        RatisExits.unregister(faults);
-        ready.completeExceptionally(new StartRefused(ExitCode.FAILED, "the metadata member was closed before it was ready"));
     }
 
     /** What the log holds is read back from the disk: entries that Ratis had queued and nobody was promised may have gone with its close. */

@@ -175,6 +175,24 @@ class RaftMemberTest {
     }
 
     @Test
+    void aCloseThatFailsLetsGoOfTheFolder() throws Exception {
+        Path folder = directory.resolve("m");
+        Members.Member member = Members.startAlone(folder);
+        member.awaitReady();
+        member.putNow("one");
+        Path unreadable = Files.createDirectory(
+                folder.resolve("raft").resolve(member.raft().running().identity().group().toString()).resolve("current/log_inprogress_99"));
+
+        assertThatThrownBy(member::close).isInstanceOf(IOException.class);
+
+        Files.delete(unreadable);
+        try (Members.Member again = Members.startAlone(folder)) {
+            again.awaitReady();
+            assertThat(again.state().commands()).containsExactly("one");
+        }
+    }
+
+    @Test
     void keepsASecondProcessOut() throws Exception {
         Path folder = directory.resolve("m");
         try (Members.Member member = Members.startAlone(folder)) {
