@@ -165,20 +165,34 @@ final class OsdDisks implements Disks, AutoCloseable {
                 slot.stillFailed(ticker.nanos());
                 return;
             }
-            try {
-                prober.probe(slot.path());
-            } catch (DiskIoException e) {
-                if (slot.probeFailed(String.valueOf(e.getMessage()))) {
-                    log.info("disk still failed path={} disk={} cause=\"{}\"", slot.path(), old.identity().disk(), e.getMessage());
-                }
+            if (isUnmounted(slot.path())) {
+                log.info("failed disk is unmounted, closing it path={} disk={}", slot.path(), old.identity().disk());
+            } else if (!passesProbe(slot, old.identity().disk())) {
                 slot.stillFailed(ticker.nanos());
                 return;
             }
-            log.info("disk works again, opening it for comparison path={} disk={}", slot.path(), old.identity().disk());
             old.close();
             slot.revived();
             open(slot);
         });
+    }
+
+    /** A probe would write to the file system below. And while files of the disk are open, it can be neither checked nor mounted afresh. */
+    private static boolean isUnmounted(Path path) {
+        return Files.notExists(path.resolve(SuperblockStore.FILE_A)) && Files.notExists(path.resolve(SuperblockStore.FILE_B));
+    }
+
+    private boolean passesProbe(DiskSlot slot, DiskId disk) {
+        try {
+            prober.probe(slot.path());
+            log.info("disk works again, opening it for comparison path={} disk={}", slot.path(), disk);
+            return true;
+        } catch (DiskIoException e) {
+            if (slot.probeFailed(String.valueOf(e.getMessage()))) {
+                log.info("disk still failed path={} disk={} cause=\"{}\"", slot.path(), disk, e.getMessage());
+            }
+            return false;
+        }
     }
 
     /** Says so, the first time. */

@@ -10,6 +10,8 @@ import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import io.objectio.osd.disk.DiskFormatter;
 import io.objectio.osd.disk.DiskState;
+import io.objectio.osd.disk.FileDiskIo;
+import io.objectio.osd.disk.SuperblockStore;
 import io.objectio.osd.report.FakeMeta;
 import io.objectio.osd.store.Shards;
 import io.objectio.protocol.meta.Mutation;
@@ -166,6 +168,26 @@ class FailedDisksReturnTest extends OsdNodeFixture {
             }
             meta.compares = true;
             passUntil(() -> state(node, 0) == DiskState.HEALTHY);
+            assertThat(read(node, first, Shards.id(1))).isInstanceOf(OsdResponse.CellData.class);
+        }
+    }
+
+    @Test
+    @DisplayName("A failed disk that is unmounted is closed, so that fsck can have it; mounted again, it is compared")
+    void letsGoOfAFailedDiskThatIsUnmounted() throws Exception {
+        try (OsdNode node = start(disk("a"), disk("b"))) {
+            write(node, first, Shards.id(1));
+            files.switchOn(disk("a"), DiskFault.EIO);
+            passUntil(() -> state(node, 0) == DiskState.FAILED);
+
+            Files.move(disk("a"), disk("unmounted"));
+            passUntil(() -> node.disks().getFirst().cause().contains(disk("a") + " cannot be used"));
+
+            SuperblockStore.open(new FileDiskIo(), disk("unmounted")).close();
+            files.switchOff(disk("a"));
+            Files.move(disk("unmounted"), disk("a"));
+            passUntil(() -> state(node, 0) == DiskState.HEALTHY);
+            assertThat(meta.told(Mutation.DiskCompared.class)).extracting(Mutation.DiskCompared::disk).containsExactly(first);
             assertThat(read(node, first, Shards.id(1))).isInstanceOf(OsdResponse.CellData.class);
         }
     }
