@@ -209,7 +209,9 @@ record Problem(boolean urgent, String what, String next) {
                             + disk.osd() + " "
                             + disk.path()
                     : "look at its kernel messages: dmesg"));
-            case FULL -> Optional.of(new Problem(false, which + ": it takes no new shards.", MAKE_ROOM));
+            case FULL -> Optional.of(new Problem(false, which + ": it takes no new shards.", disk.errorText().equals(DiskReport.NO_INODES)
+                    ? "see df -i; delete large objects, or give it a file system with more: docs/operations.md, File systems"
+                    : MAKE_ROOM));
             case AWAY -> Optional.of(new Problem(false, which + ".", "mount it again, and it comes back by itself; or replace it:"
                     + " objectio-cli osd disk-fail " + disk.osd() + " " + disk.path()));
             case FAILED -> Optional.of(new Problem(false, which + ".",

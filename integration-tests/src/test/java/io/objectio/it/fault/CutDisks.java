@@ -79,7 +79,8 @@ final class CutDisks implements AutoCloseable {
     }
 
     /** Makes so many file systems of so many bytes (sparse) and mounts them. */
-    static CutDisks make(FileSystem kind, Path folder, int count, long bytes) throws IOException, InterruptedException {
+    static CutDisks make(FileSystem kind, Path folder, int count, long bytes, String... mkfsOptions)
+            throws IOException, InterruptedException {
         CutDisks disks = new CutDisks(kind, folder, count);
         boolean made = false;
         try {
@@ -87,7 +88,10 @@ final class CutDisks implements AutoCloseable {
                 try (RandomAccessFile image = new RandomAccessFile(disks.image(i).toFile(), "rw")) {
                     image.setLength(bytes);
                 }
-                run(kind.mkfs, "-q", kind == FileSystem.XFS ? "-f" : "-F", "-b", kind.blocks, disks.image(i).toString());
+                List<String> mkfs = new ArrayList<>(List.of(kind.mkfs, "-q", kind == FileSystem.XFS ? "-f" : "-F", "-b", kind.blocks));
+                mkfs.addAll(List.of(mkfsOptions));
+                mkfs.add(disks.image(i).toString());
+                run(mkfs.toArray(String[]::new));
             }
             disks.mountAll();
             made = true;

@@ -39,9 +39,7 @@ class FullDisksIT {
     @Test
     @DisplayName("S25, D6, D7: a rebuild goes on when its target gets full, and a store that is full starts, reads and deletes")
     void healsAndStarts() throws Exception {
-        Optional<String> obstacle = CutDisks.obstacle(CutDisks.FileSystem.EXT4, directory.resolve("trial"));
-        assumeTrue(obstacle.isEmpty(), () -> "full disks are not tried: " + obstacle.orElseThrow());
-        try (CutDisks disks = CutDisks.make(CutDisks.FileSystem.EXT4, Files.createDirectory(directory.resolve("disks")), 8, 2L << 30)) {
+        try (CutDisks disks = disks()) {
             List<Path> roots = IntStream.range(0, 8).mapToObj(disks::root).toList();
             try (StandaloneProcess store = start(roots); S3Client client = Clients.aws(store)) {
                 client.createBucket(request -> request.bucket(BUCKET));
@@ -65,10 +63,41 @@ class FullDisksIT {
         }
     }
 
+    @Test
+    @DisplayName("D7: a store that has run out of inodes says so, starts, and takes objects again when some are deleted")
+    void outlastsItsInodes() throws Exception {
+        try (CutDisks disks = disks("-N", "512")) {
+            List<Path> roots = IntStream.range(0, 8).mapToObj(disks::root).toList();
+            byte[] bytes = Deterministic.bytes("inodes", OBJECT_BYTES);
+            int written = 0;
+            try (StandaloneProcess store = start(roots); S3Client client = Clients.aws(store)) {
+                client.createBucket(request -> request.bucket(BUCKET));
+                while (Clients.putStatus(client, BUCKET, "object" + written, bytes) == 200) {
+                    written++;
+                }
+                await().atMost(PATIENCE).untilAsserted(
+                        () -> assertThat(OperatorCli.run(store, "cluster", "status").out()).contains("is FULL (no inodes)", "df -i"));
+                assertThat(store.text()).contains("may be FULL early");
+                assertThat(store.stop()).as(store.text()).isZero();
+            }
+            try (StandaloneProcess store = start(roots); S3Client client = Clients.aws(store)) {
+                IntStream.range(0, written)
+                        .forEach(number -> client.deleteObject(request -> request.bucket(BUCKET).key("object" + number)));
+                await().atMost(PATIENCE).until(() -> Clients.putStatus(client, BUCKET, "again", bytes) == 200);
+            }
+        }
+    }
+
+    private CutDisks disks(String... mkfsOptions) throws Exception {
+        Optional<String> obstacle = CutDisks.obstacle(CutDisks.FileSystem.EXT4, directory.resolve("trial"));
+        assumeTrue(obstacle.isEmpty(), () -> "full disks are not tried: " + obstacle.orElseThrow());
+        return CutDisks.make(CutDisks.FileSystem.EXT4, Files.createDirectory(directory.resolve("disks")), 8, 2L << 30, mkfsOptions);
+    }
+
     private static List<String> keys() { return IntStream.range(0, OBJECTS).mapToObj(number -> "object" + number).toList(); }
 
     private StandaloneProcess start(List<Path> roots) throws Exception {
-        return StandaloneProcess.start(directory.resolve("data"), "--disks",
+        return StandaloneProcess.start(directory.resolve("data"), "--gc-window", "5s", "--disks",
                 roots.stream().map(Path::toString).collect(Collectors.joining(",")));
     }
 

@@ -246,7 +246,8 @@ public final class FileDiskIo implements DiskIo {
                 store = Files.getFileStore(path);
                 stores.put(path, store);
             }
-            return new DiskSpace(store.getTotalSpace(), store.getUsableSpace());
+            return new DiskSpace(store.getTotalSpace(), store.getUsableSpace(),
+                    LinuxFiles.CALLS.flatMap(calls -> calls.inodes(path)).orElse(DiskSpace.Inodes.UNLIMITED));
         } catch (IOException e) {
             throw failure("ask the space of", path, e);
         }

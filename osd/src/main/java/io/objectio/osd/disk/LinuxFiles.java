@@ -24,6 +24,10 @@ final class LinuxFiles {
     private static final short F_UNLCK = 2;
     /** Of a struct flock, which begins with the type; zeros in the rest are the whole file. */
     private static final int FLOCK_BYTES = 32;
+    /** Of a struct statvfs, with room to spare, and where it has f_files and f_favail. */
+    private static final int STATVFS_BYTES = 256;
+    private static final int TOTAL_INODES = 40;
+    private static final int FREE_INODES = 56;
     private static final ValueLayout INT = ValueLayout.JAVA_INT;
     private static final ValueLayout LONG = ValueLayout.JAVA_LONG;
     /** Empty on other systems. */
@@ -35,6 +39,7 @@ final class LinuxFiles {
     private final MethodHandle preadv2 = function("preadv2", LONG, INT, ValueLayout.ADDRESS, INT, LONG, INT);
     private final MethodHandle fallocate = function("fallocate", INT, INT, INT, LONG, LONG);
     private final MethodHandle fadvise = function("posix_fadvise", INT, INT, LONG, LONG, INT);
+    private final MethodHandle statvfs = function("statvfs", INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS);
     private final MethodHandle close = function("close", INT, INT);
     private final MethodHandle fcntl = function("fcntl", FunctionDescriptor.of(INT, INT, INT, ValueLayout.ADDRESS),
             Linker.Option.firstVariadicArg(2));
@@ -89,6 +94,19 @@ final class LinuxFiles {
             throw new IllegalStateException("fallocate(2) cannot be called", e);
         } finally {
             close(descriptor);
+        }
+    }
+
+    /** Empty also where the file system does not count them: btrfs has 0 in all, CephFS -1 free. */
+    Optional<DiskSpace.Inodes> inodes(Path path) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment figures = arena.allocate(STATVFS_BYTES, Long.BYTES);
+            int result = (int) statvfs.invokeExact(arena.allocateFrom(path.toString()), figures);
+            long total = figures.get(ValueLayout.JAVA_LONG, TOTAL_INODES);
+            long free = figures.get(ValueLayout.JAVA_LONG, FREE_INODES);
+            return result == 0 && total > 0 && free >= 0 ? Optional.of(new DiskSpace.Inodes(total, free)) : Optional.empty();
+        } catch (Throwable e) {
+            throw new IllegalStateException("statvfs(3) cannot be called", e);
         }
     }
 

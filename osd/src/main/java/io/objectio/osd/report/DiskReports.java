@@ -60,7 +60,7 @@ public final class DiskReports {
             case FAILED -> cause.startsWith(BY_ORDER) ? cause.substring(BY_ORDER.length()) : illness(cause);
             case SUSPECT -> illness(cause);
             case AWAY -> cause.startsWith(BY_ORDER) ? cause.substring(BY_ORDER.length()) : absence(cause);
-            case FULL -> "full";
+            case FULL -> cause.startsWith(DiskReport.NO_INODES) ? DiskReport.NO_INODES : "full";
             case HEALTHY, DRAINING -> "";
         };
     }

@@ -37,6 +37,7 @@ public final class FaultyDisk implements DiskIo {
     private long nextInode = 2;
     private long totalBytes = 1L << 40;
     private long freeBytes = 1L << 40;
+    private DiskSpace.Inodes inodes = DiskSpace.Inodes.UNLIMITED;
     private long longestFile = Long.MAX_VALUE;
     private int generation;
     private long reads;
@@ -96,6 +97,8 @@ public final class FaultyDisk implements DiskIo {
         totalBytes = total;
         freeBytes = free;
     }
+
+    public synchronized void inodes(long total, long free) { inodes = new DiskSpace.Inodes(total, free); }
 
     /** Writes and syncs stand still until {@link #resume}. */
     public void hang() { hanging.hang(false, true); }
@@ -304,7 +307,7 @@ public final class FaultyDisk implements DiskIo {
     @Override
     public synchronized DiskSpace space(Path path) throws DiskIoException {
         node(path, "ask the space of");
-        return new DiskSpace(totalBytes, freeBytes);
+        return new DiskSpace(totalBytes, freeBytes, inodes);
     }
 
     private final class Handle implements DiskFile {

@@ -91,6 +91,27 @@ class NoSpaceLeftTest extends CompactingStoreFixture {
     }
 
     @Test
+    @DisplayName("D7: shards leave the last inodes, without which the disk could not be opened again to delete them")
+    void isFullAtItsReserveOfInodes() throws DiskRefused {
+        disk.inodes(5_000_000, 4096);
+        DiskStore store = open();
+        assertThat(store.stats().state()).isEqualTo(DiskState.HEALTHY);
+
+        disk.inodes(5_000_000, 4095);
+        Ticks.until(store, DiskState.FULL);
+
+        assertThat(store.stats().stateCause()).isEqualTo("no inodes: free 4095 of 5000000, reserve 4096");
+        assertThat(store.openShardWrite("connection", Shards.head(Shards.id(1), 2 << 20))).isInstanceOf(WriteOpening.Refused.class);
+        disk.inodes(5_000_000, 4200);
+        await().during(Duration.ofMillis(300)).until(() -> {
+            pass(store, 1);
+            return store.stats().state() == DiskState.FULL;
+        });
+        disk.inodes(5_000_000, 4352);
+        Ticks.until(store, DiskState.HEALTHY);
+    }
+
+    @Test
     @DisplayName("D7: compaction begins no copy that would take the room which deletions need")
     void copiesNothingThatDoesNotFit() throws DiskRefused {
         DiskStore store = open();

@@ -24,6 +24,8 @@ public record DiskReport(DiskId disk, String path, Incarnation incarnation, Disk
     public static final String OPENING = "opening";
     /** The errorText of a disk that is SUSPECT because it takes far longer than the others. */
     public static final String SLOW = "slow";
+    /** The errorText of a disk that is FULL with bytes to spare. */
+    public static final String NO_INODES = "no inodes";
     /** The errorText of a disk that a drill has taken away for a time. */
     public static final String BY_TEST = "failed by test";
 
