@@ -7,6 +7,7 @@ import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.protocol.wire.WireException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -273,6 +274,11 @@ public final class FolderCopy {
         if (!RaftMember.isEmpty(member)) {
             throw new StartRefused(ExitCode.REFUSED,
                     member + " is not empty: a copy of the metadata only takes the place of a folder that is gone");
+        }
+        if (Files.isDirectory(member, LinkOption.NOFOLLOW_LINKS)
+                && !Files.getAttribute(member, "unix:dev").equals(Files.getAttribute(member.resolve(".."), "unix:dev"))) {
+            throw new StartRefused(ExitCode.REFUSED, member + " is a mount point, and a copy of the metadata cannot take its place."
+                    + " Unmount it for this start; then stop the store, move what the folder holds to that file system, and mount it again.");
         }
         Path next = member.resolveSibling(member.getFileName() + ".restoring");
         StableFiles.deleteTree(next);

@@ -87,7 +87,12 @@ final class MemberFolder implements AutoCloseable {
     /** What a folder may hold that has no member. */
     static boolean isNothing(Path file) {
         String name = file.getFileName().toString();
-        return name.equals("lock") || name.endsWith(".new") || name.startsWith(FORMER);
+        return staysInPlace(name) || name.endsWith(".new") || name.startsWith(FORMER);
+    }
+
+    /** The second is root's, where the folder is an ext4 of its own. */
+    private static boolean staysInPlace(String name) {
+        return name.equals("lock") || name.equals("lost+found");
     }
 
     private static StartRefused locked(Path root) {
@@ -137,7 +142,7 @@ final class MemberFolder implements AutoCloseable {
         for (boolean identities : new boolean[]{false, true}) {
             for (Path file : found) {
                 String name = file.getFileName().toString();
-                if (name.startsWith("identity.") == identities && !name.equals("lock") && !file.equals(aside)) {
+                if (name.startsWith("identity.") == identities && !staysInPlace(name) && !file.equals(aside)) {
                     if (name.startsWith(FORMER)) {
                         StableFiles.deleteTree(file);
                     } else {

@@ -193,6 +193,21 @@ class RaftMemberTest {
     }
 
     @Test
+    @DisplayName("A folder that is an ext4 of its own, as meta.toml advises, is empty, and keeps its lost+found")
+    void beginsBesideLostAndFound() throws Exception {
+        Path folder = directory.resolve("m");
+        Path lost = Files.createDirectories(folder.resolve("lost+found"));
+        try (Members.Member member = Members.startAlone(folder)) {
+            member.awaitReady();
+        }
+
+        RaftMember.putAside(folder, FolderCopy.find(folder).orElseThrow().cluster());
+
+        assertThat(lost).exists();
+        assertThat(RaftMember.isEmpty(folder)).isTrue();
+    }
+
+    @Test
     void keepsASecondProcessOut() throws Exception {
         Path folder = directory.resolve("m");
         try (Members.Member member = Members.startAlone(folder)) {
