@@ -7,6 +7,7 @@ import io.objectio.osd.disk.DiskIoException.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
@@ -263,13 +264,17 @@ public final class FileDiskIo implements DiskIo {
 
     /** Sorts a failure by what it means; Java names a few cases by type and leaves the rest to the text of errno. */
     static DiskIoException failure(String operation, Path path, IOException cause) {
-        // Its own message is the path once more.
-        String text = cause instanceof NoSuchFileException ? "no such file or directory" : String.valueOf(cause.getMessage());
+        // The messages of these two are the path once more.
+        String text = switch (cause) {
+            case NoSuchFileException _ -> "no such file or directory";
+            case AccessDeniedException _ -> "permission denied";
+            default -> String.valueOf(cause.getMessage());
+        };
         Kind kind = switch (cause) {
             case NoSuchFileException _ -> Kind.NOT_FOUND;
             case NotDirectoryException _ -> Kind.NOT_FOUND;
             case FileAlreadyExistsException _ -> Kind.EXISTS;
-            case java.nio.file.AccessDeniedException _ -> Kind.DENIED;
+            case AccessDeniedException _ -> Kind.DENIED;
             default -> {
                 if (Shortage.SPACE.caused(cause)) {
                     yield Kind.NO_SPACE;

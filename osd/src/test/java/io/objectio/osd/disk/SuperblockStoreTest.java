@@ -180,7 +180,7 @@ class SuperblockStoreTest {
     @Test
     void whoMayNotWriteIsToldWhatToDo() {
         DiskIoException denied = FileDiskIo.failure("make directory", ROOT, new AccessDeniedException(ROOT.toString()));
-        assertThat(DiskRefused.of(ROOT, denied)).hasMessageContaining("the right to write there");
+        assertThat(DiskRefused.of(ROOT, denied)).hasMessageContainingAll("permission denied", "the right to write there");
     }
 
     @Test
