@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.cli.command.VersionOfBuild;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.standalone.dev.DevClusterCommand;
 import picocli.CommandLine;
@@ -16,8 +17,14 @@ public final class StandaloneMain implements Runnable {
     private StandaloneMain() {}
 
     public static void main(String[] arguments) {
-        int exitCode = new CommandLine(new StandaloneMain()).setCaseInsensitiveEnumValuesAllowed(true).execute(arguments);
-        System.exit(exitCode);
+        CommandLine root = new CommandLine(new StandaloneMain()).setCaseInsensitiveEnumValuesAllowed(true);
+        giveVersion(root);
+        System.exit(root.execute(arguments));
+    }
+
+    private static void giveVersion(CommandLine command) {
+        command.getCommandSpec().versionProvider(new VersionOfBuild());
+        command.getSubcommands().values().forEach(StandaloneMain::giveVersion);
     }
 
     @Override
