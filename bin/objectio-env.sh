@@ -127,5 +127,5 @@ run_java() { # $1: name of the program, then more flags, its main class and its 
     IFS='
 ' # of all white space only this divides flags: the path of this folder may have blanks
     # shellcheck disable=SC2046
-    exec "$JAVA" $(class_archive "$program") -cp "$CLASSPATH" "$@"
+    exec "$JAVA" $(class_archive "$program") ${TMPDIR:+"-Djava.io.tmpdir=$TMPDIR"} -cp "$CLASSPATH" "$@"
 }

@@ -1,8 +1,10 @@
 package io.objectio.common.lifecycle;
 
 import java.io.PrintStream;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,7 +83,7 @@ public final class DaemonProcess {
             code = awaitStop();
             systemd.stopping();
         } catch (StartRefused e) {
-            System.err.println(program + ": " + e.getMessage());
+            System.err.println(program + ": " + e.getMessage() + noexecAdvice(e));
             log.debug("start refused", e);
             return e.exitCode();
         } catch (IllegalArgumentException e) {
@@ -92,12 +94,19 @@ public final class DaemonProcess {
             if (e instanceof InterruptedException && stopAsked.isDone()) {
                 return awaitStop();
             }
-            System.err.println(program + ": cannot start: " + e);
+            System.err.println(program + ": cannot start: " + e + noexecAdvice(e));
             log.error("start failed", e);
             return ExitCode.FAILED;
         }
         log.info("stopped");
         return code;
+    }
+
+    /** Empty unless a native library could not be run where it was unpacked. The text is glibc's. */
+    static String noexecAdvice(Throwable failure) {
+        boolean unmapped = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("failed to map segment from shared object"));
+        return unmapped ? "\nIs that folder mounted noexec? Then name one that is not, and that this user may write to, in TMPDIR." : "";
     }
 
     private static ExitCode awaitStop() {

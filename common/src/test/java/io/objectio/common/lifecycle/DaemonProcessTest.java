@@ -35,4 +35,12 @@ class DaemonProcessTest {
             process.destroyForcibly();
         }
     }
+
+    @Test
+    void saysWhatToDoAboutANoexecFolder() {
+        Error unmapped = new UnsatisfiedLinkError("/tmp/librocksdbjni1.so: failed to map segment from shared object");
+
+        assertThat(DaemonProcess.noexecAdvice(new StartRefused(ExitCode.FAILED, "no metadata", unmapped))).contains("noexec", "TMPDIR");
+        assertThat(DaemonProcess.noexecAdvice(new UnsatisfiedLinkError("no isal"))).isEmpty();
+    }
 }

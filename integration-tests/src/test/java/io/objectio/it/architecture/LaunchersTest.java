@@ -42,6 +42,13 @@ class LaunchersTest {
                 .containsSequence("-cp", home.resolve("lib") + "/*").endsWith("two words", "");
     }
 
+    @Test
+    void giveJavaTheTemporaryFolder() throws Exception {
+        String osd = home.resolve("bin/objectio-osd").toString();
+        assertThat(run(0, "env", "TMPDIR=/my tmp", osd)).contains("-Djava.io.tmpdir=/my tmp");
+        assertThat(run(0, "env", "-u", "TMPDIR", osd)).doesNotContain("").noneMatch(word -> word.contains("tmpdir"));
+    }
+
     /** Java takes the encoding of arguments and paths from the locale, and the texts of errors too. */
     @ParameterizedTest
     @ValueSource(strings = {"LANG=", "LC_ALL=C", "LANG=de_DE.UTF-8"})

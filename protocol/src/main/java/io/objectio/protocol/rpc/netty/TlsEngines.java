@@ -25,7 +25,7 @@ final class TlsEngines {
         if (!OpenSsl.isAvailable()) {
             log.warn(
                     "TLS is the JDK's, which is slow after a start: BoringSSL cannot be loaded. If the temporary folder is mounted noexec, "
-                            + "name another with -Dio.netty.native.workdir cause=\"{}\"",
+                            + "name another in TMPDIR cause=\"{}\"",
                     String.valueOf(OpenSsl.unavailabilityCause()));
             return SslProvider.JDK;
         }
