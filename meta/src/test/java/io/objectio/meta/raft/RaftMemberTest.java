@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.files.Rot;
+import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.StartRefused;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -197,11 +198,13 @@ class RaftMemberTest {
     void beginsBesideLostAndFound() throws Exception {
         Path folder = directory.resolve("m");
         Path lost = Files.createDirectories(folder.resolve("lost+found"));
+        ClusterId cluster;
         try (Members.Member member = Members.startAlone(folder)) {
             member.awaitReady();
+            cluster = member.raft().running().identity().cluster();
         }
 
-        RaftMember.putAside(folder, FolderCopy.find(folder).orElseThrow().cluster());
+        RaftMember.putAside(folder, cluster);
 
         assertThat(lost).exists();
         assertThat(RaftMember.isEmpty(folder)).isTrue();
