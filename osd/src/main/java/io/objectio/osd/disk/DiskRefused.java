@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /** A disk cannot be opened or formatted. The message is for a person: what is wrong and what to do. */
 public final class DiskRefused extends Exception {
     /** What the message of a disk ends with that is {@link Reason#DENIED}. */
-    public static final String MAKE_WRITABLE = ". Mount it for writing, and give the OSD's user the right to write there; under systemd, ReadWritePaths of the unit has to name it, too";
+    public static final String MAKE_WRITABLE = ". Mount it for writing, and give the OSD's user the right to write there (chown -R, if it was once started as root); under systemd, ReadWritePaths of the unit has to name it, too";
 
     private static final long serialVersionUID = 1;
 
