@@ -8,6 +8,7 @@ import io.objectio.common.config.HostPort;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.lifecycle.ForeignFiles;
 import io.objectio.common.lifecycle.HaltingFaultHandler;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.RandomSource;
@@ -51,7 +52,7 @@ public final class MetaMain {
     public static void main(String[] words) {
         DaemonProcess.run(COMMAND.program(), () -> {
             DaemonCommand.Read<MetaDaemonConfig> command = COMMAND.read(System.getenv(), words);
-            return start(command.config(), command.switches());
+            return ForeignFiles.explaining(command.config().dataDir(), () -> start(command.config(), command.switches()));
         });
     }
 

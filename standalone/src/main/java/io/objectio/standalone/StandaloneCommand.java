@@ -3,6 +3,7 @@ package io.objectio.standalone;
 import io.objectio.common.config.HostPort;
 import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.lifecycle.ForeignFiles;
 import io.objectio.common.time.Clock;
 import io.objectio.meta.raft.RaftMemberConfig;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ final class StandaloneCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DaemonProcess.run("objectio", () -> Standalone.start(config(), Clock.system()));
+        DaemonProcess.run("objectio", () -> ForeignFiles.explaining(data, () -> Standalone.start(config(), Clock.system())));
         return ExitCode.FAILED.code();
     }
 

@@ -32,8 +32,6 @@ import org.slf4j.LoggerFactory;
 final class MemberFolder implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(MemberFolder.class);
     private static final String FORMER = "former-";
-    /** Root's, where the folder is an ext4 of its own. */
-    static final String LOST_AND_FOUND = "lost+found";
     static final int IDENTITY_KIND = 1;
     private static final int GUARD_KIND = 2;
 
@@ -92,7 +90,10 @@ final class MemberFolder implements AutoCloseable {
         return staysInPlace(name) || name.endsWith(".new") || name.startsWith(FORMER);
     }
 
-    private static boolean staysInPlace(String name) { return name.equals("lock") || name.equals(LOST_AND_FOUND); }
+    /** The second is root's, where the folder is an ext4 of its own. */
+    private static boolean staysInPlace(String name) {
+        return name.equals("lock") || name.equals("lost+found");
+    }
 
     private static StartRefused locked(Path root) {
         return new StartRefused(ExitCode.REFUSED, "The metadata folder " + root + " is in use by another process. Stop that one first.");

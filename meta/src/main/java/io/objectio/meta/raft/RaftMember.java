@@ -71,7 +71,6 @@ public final class RaftMember<R> implements AutoCloseable {
      * @throws StartRefused if what is on disk must not be used; nothing was changed
      */
     public void start() throws StartRefused, IOException, InterruptedException {
-        ForeignFiles.refuse(config.directory());
         MemberFolder folder = MemberFolder.open(config.directory());
         boolean started = false;
         try {
