@@ -124,6 +124,8 @@ run_java() { # $1: name of the program, then more flags, its main class and its 
     # Java tells a full disk from a broken one only by the text of the error, which must not be translated. Keys and paths are UTF-8, under cron and systemd too.
     unset LANGUAGE
     export LC_ALL=C.UTF-8
+    # runuser and su hand on root's, which may be closed to this user.
+    [ -w "${TMPDIR:-}" ] || unset TMPDIR
     IFS='
 ' # of all white space only this divides flags: the path of this folder may have blanks
     # shellcheck disable=SC2046

@@ -45,7 +45,8 @@ class LaunchersTest {
     @Test
     void giveJavaTheTemporaryFolder() throws Exception {
         String osd = home.resolve("bin/objectio-osd").toString();
-        assertThat(run(0, "env", "TMPDIR=/my tmp", osd)).contains("-Djava.io.tmpdir=/my tmp");
+        assertThat(run(0, "env", "TMPDIR=" + home, osd)).contains("-Djava.io.tmpdir=" + home);
+        assertThat(run(0, "env", "TMPDIR=" + home.resolve("gone"), osd)).noneMatch(word -> word.contains("tmpdir"));
         assertThat(run(0, "env", "-u", "TMPDIR", osd)).doesNotContain("").noneMatch(word -> word.contains("tmpdir"));
     }
 
