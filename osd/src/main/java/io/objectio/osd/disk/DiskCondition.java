@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * FAILED_BY_ORDER   failed, for this cause                            an operator or a test; such a disk is not probed
  * VANISHED          away                                              the path leads nowhere or elsewhere
  * RETURNED          not away, held as suspect                         the very files that are held open are at the path again, perhaps not all
- * SPACE_LOW         full                                              free space at the reserve, a shard that would reach into it, or ENOSPC
+ * SPACE_LOW         full, for this cause                              bytes or inodes at the reserve, a shard that would reach into it, or ENOSPC
  * SPACE_BACK        not full
  * SLOW              suspect                                           against the disks of the whole cluster
  * QUICK             not slow
@@ -92,10 +92,10 @@ public final class DiskCondition {
         return switch (event) {
             case READ_ERROR -> at(nanos).readError(what, nanos, mostReadErrors);
             case WRITE_ERROR, SUPERBLOCK_ERROR, INDEX_DAMAGED, HUNG -> with(Trouble.FAILED, what);
-            case FAILED_BY_ORDER -> what.equals(causes.get(Trouble.FAILED)) ? this : without(Trouble.FAILED).with(Trouble.FAILED, what);
+            case FAILED_BY_ORDER -> anew(Trouble.FAILED, what);
             case VANISHED -> with(Trouble.AWAY, what);
             case RETURNED -> causes.containsKey(Trouble.AWAY) ? without(Trouble.AWAY).with(Trouble.HELD_AS_SUSPECT, what) : this;
-            case SPACE_LOW -> with(Trouble.FULL, what);
+            case SPACE_LOW -> anew(Trouble.FULL, what);
             case SPACE_BACK -> without(Trouble.FULL);
             case TIME_PASSED -> at(nanos);
             case SLOW -> with(Trouble.SLOW, what);
@@ -122,6 +122,10 @@ public final class DiskCondition {
     private DiskCondition with(Trouble trouble, String what) {
         EnumMap<Trouble, String> next = new EnumMap<>(causes);
         return next.putIfAbsent(trouble, what) == null ? new DiskCondition(next, readErrors) : this;
+    }
+
+    private DiskCondition anew(Trouble trouble, String what) {
+        return what.equals(causes.get(trouble)) ? this : without(trouble).with(trouble, what);
     }
 
     private DiskCondition without(Trouble trouble) {

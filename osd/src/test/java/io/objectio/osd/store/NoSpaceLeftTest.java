@@ -107,6 +107,12 @@ class NoSpaceLeftTest extends CompactingStoreFixture {
             pass(store, 1);
             return store.stats().state() == DiskState.FULL;
         });
+        disk.space(100L << 20, 1L << 20);
+        await().until(() -> {
+            pass(store, 1);
+            return store.stats().stateCause().startsWith("free ");
+        });
+        disk.space(100L << 20, 50L << 20);
         disk.inodes(5_000_000, 4352);
         Ticks.until(store, DiskState.HEALTHY);
     }
