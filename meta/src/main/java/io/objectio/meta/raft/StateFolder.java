@@ -56,7 +56,7 @@ final class StateFolder<R> {
         try {
             state = opener.open(directory);
         } catch (IOException e) {
-            return restore(notOpened(e, "does not open"));
+            return restore(notOpened(e, directory + " does not open"));
         }
         Optional<String> why;
         try {
@@ -69,7 +69,7 @@ final class StateFolder<R> {
                 // Its own work in the background may have met the damage first.
                 opener.open(directory).close();
             } catch (IOException damaged) {
-                return restore(notOpened(damaged, "does not open again"));
+                return restore(notOpened(damaged, directory + " does not open again"));
             }
             throw e;
         }
@@ -88,7 +88,7 @@ final class StateFolder<R> {
                     + (space ? "space or inodes (df, df -i)" : "file descriptors (ulimit -n)")
                     + ". Keep the folder as it is, and start again when there are more.", failure);
         }
-        return directory + " " + what + " (" + failure.getMessage() + ")";
+        return what + " (" + failure.getMessage() + ")";
     }
 
     private Optional<Checkpoints.Checkpoint> checkpointAt(LogPosition installed) throws IOException {
@@ -111,7 +111,7 @@ final class StateFolder<R> {
                 return opener.open(directory);
             } catch (IOException e) {
                 log.error("restored checkpoint does not open directory={}", checkpoint.directory(), e);
-                problems.append(' ').append(checkpoint.directory()).append(" does not open (").append(e.getMessage()).append(").");
+                problems.append(' ').append(notOpened(e, checkpoint.directory() + " does not open")).append('.');
             }
         }
         throw new StartRefused(ExitCode.REFUSED, "The metadata state cannot be used: " + why + ", and there is no whole checkpoint in "
