@@ -34,6 +34,10 @@ public final class ForeignFiles {
     }
 
     static StartRefused explained(StartRefused refused, Path folder, String user, Predicate<Path> writable) {
+        if (!Files.isRegularFile(folder.resolve("lock"))) {
+            // No daemon's folder, as far as can be seen: nobody is to be told to chown a mistyped /var/lib.
+            return refused;
+        }
         Queue<Path> left = new ArrayDeque<>(List.of(folder));
         for (int i = 0; i < MAX_LOOKS && !left.isEmpty(); i++) {
             Path file = left.remove();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,9 @@ class ForeignFilesTest {
 
     @TempDir
     Path folder;
+
+    @BeforeEach
+    void belongToADaemon() throws IOException { Files.createFile(folder.resolve("lock")); }
 
     @Test
     void namesWhatAnotherUserLeftAndTheWayOut() throws IOException {
@@ -33,11 +37,11 @@ class ForeignFilesTest {
     void lostAndFoundMayBeRoots() throws IOException {
         Files.createDirectory(folder.resolve("lost+found"));
 
-        assertThat(ForeignFiles.explained(refused, folder, "daemon", folder::equals)).isSameAs(refused);
+        assertThat(ForeignFiles.explained(refused, folder, "daemon", file -> !file.endsWith("lost+found"))).isSameAs(refused);
     }
 
     @Test
-    void aFolderThatIsGoneChangesNothing() {
-        assertThat(ForeignFiles.explained(refused, folder.resolve("gone"), "daemon", _ -> false)).isSameAs(refused);
+    void aFolderOfNoDaemonIsNotToBeTakenOver() throws IOException {
+        assertThat(ForeignFiles.explained(refused, Files.createDirectory(folder.resolve("lib")), "daemon", _ -> false)).isSameAs(refused);
     }
 }
