@@ -82,4 +82,11 @@ class SystemdUnitsTest {
             assertThat(Files.readString(ROOT.resolve("systemd").resolve(unit))).as(unit).contains(never, "Restart=on-failure");
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"osd@", "meta@", "gateway", "repair", "standalone"})
+    void doNotDependOnTheHostsTmp(String daemon) throws Exception {
+        assertThat(Files.readAllLines(ROOT.resolve("systemd/objectio-" + daemon + ".service")))
+                .contains("TemporaryFileSystem=/run/objectio:mode=1777", "Environment=TMPDIR=/run/objectio");
+    }
 }
