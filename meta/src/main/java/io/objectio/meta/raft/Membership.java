@@ -38,6 +38,8 @@ final class Membership {
     private static final Duration CHANGE = Duration.ofSeconds(40);
     /** A change that waited for another one must not begin on the thread that ends that one: Ratis holds locks there. */
     private static final Executor OWN_THREAD = task -> Thread.ofVirtual().name("meta-membership").start(task);
+    /** Ratis' words for the two ways in which a hand-over fails as it begins; it has no type for them. */
+    private static final List<String> NEVER_ENDED = List.of("COMPLETED_EXCEPTIONALLY", "NULL_LOG_APPENDER");
     private static final Logger log = LoggerFactory.getLogger(Membership.class);
 
     private final RaftServer server;
@@ -179,7 +181,21 @@ final class Membership {
         return submit(() -> server.transferLeadershipAsync(new TransferLeadershipRequest(client, server.getId(),
                 division.getMemberId().getGroupId(), callIds.incrementAndGet(), next.map(RaftPeer::getId).orElse(null),
                 patience.toMillis())),
-                "hand leadership over");
+                "hand leadership over").exceptionallyCompose(this::stepDownIfStuck);
+    }
+
+    /**
+     * Ratis 3.3.0 sets no timer for a hand-over that fails as it begins, and forgets to end it: the leader would refuse every write until
+     * the next election, which nothing else would bring about.
+     */
+    private CompletableFuture<Void> stepDownIfStuck(Throwable failure) {
+        if (NEVER_ENDED.stream().noneMatch(failure.toString()::contains)) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        log.warn("the leader of the metadata steps down: the member that was to lead cannot be reached peer={}", server.getId());
+        return handOver(Optional.empty(), ALIVE).thenCompose(_ -> CompletableFuture.failedFuture(new ProposalFailed(
+                ProposalFailed.Code.INDETERMINATE, "the member that was to lead cannot be reached; the group elects a leader anew",
+                Optional.empty())));
     }
 
     private CompletableFuture<Void> change(List<RaftPeer> next, String what) {

@@ -104,6 +104,27 @@ class RaftGroupTest {
         }
     }
 
+    /** Whether the call to the dead one has failed before Ratis looks is a race, which some of the tries win. */
+    @Test
+    void goesOnAfterHandingOverToAMemberThatHasJustDied() throws Exception {
+        Members.Member first = leader();
+        first.putNow("before");
+        Members.Member dead = members.get((members.indexOf(first) + 1) % members.size());
+        Members.await("it has all", () -> dead.state().commands().contains("before"));
+        Optional<NodeId> to = Optional.of(new NodeId(dead.raft().self().node()));
+        members.remove(dead);
+        dead.close();
+
+        Membership membership = first.raft().running().membership();
+        assertThatThrownBy(() -> {
+            while (true) {
+                var _ = membership.transfer(to, Duration.ofMillis(1)).handle((_, failure) -> failure).join();
+            }
+        }).as("tried for as long as it counts as alive").hasMessageContaining("does not answer");
+
+        Members.await("a write is taken", () -> leader().put("after").handle((_, failure) -> failure == null).join());
+    }
+
     @Test
     void goesOnWithoutItsLeaderAndTakesItBackWithEverything() throws Exception {
         Members.Member first = leader();
