@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ratis' appender, with the chunks of a snapshot in a few buffers that take turns. Ratis 3.3.0 keeps each chunk for 24 s, also after its answer, to name it should it time
- * out: from about 20 MB/s on that is more than the leader's heap. It also sees to a newcomer's appender, which Ratis does not start again after a failure. Only the appender's own thread.
+ * out: from about 20 MB/s on that is more than the leader's heap. It also sees to a newcomer's appender, which Ratis does not start again after a failure,
+ * and to an acknowledgement that was lost. Only the appender's own thread.
  */
 final class BoundedAppender extends GrpcLogAppender {
     private static final long STEP_DOWN_MILLIS = 3_000;
@@ -51,9 +52,22 @@ final class BoundedAppender extends GrpcLogAppender {
     /** None where an answer has moved the next index while the batch was read: Ratis would fail over that. */
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) throws RaftLogIOException {
+        repeatIfUnanswered();
         long next = getFollower().getNextIndex();
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
         return getFollower().getNextIndex() == next ? request : null;
+    }
+
+    /**
+     * An acknowledgement that went with its connection comes again only for a later entry, never for a heartbeat. A new leader takes no later one until its first is
+     * committed.
+     */
+    private void repeatIfUnanswered() {
+        long last = getFollower().getNextIndex() - 1;
+        if (!hasPendingDataRequests() && last == getRaftLog().getNextIndex() - 1
+                && last > Math.max(getFollower().getMatchIndex(), getRaftLog().getLastCommittedIndex())) {
+            getFollower().setNextIndex(last);
+        }
     }
 
     @Override

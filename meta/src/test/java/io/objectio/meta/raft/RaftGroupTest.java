@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -123,6 +124,30 @@ class RaftGroupTest {
         }).as("tried for as long as it counts as alive").hasMessageContaining("does not answer");
 
         Members.await("a write is taken", () -> leader().put("after").handle((_, failure) -> failure == null).join());
+    }
+
+    /** Were it the first entry of a term, no other would ever follow. */
+    @Test
+    void commitsItsLastEntryThoughTheAcknowledgementThatItNeedsWasLost() throws Exception {
+        Members.Member first = leader();
+        Members.Member needed = members.get((members.indexOf(first) + 1) % members.size());
+        members.remove((members.indexOf(first) + 2) % members.size()).close();
+        first.putNow("before");
+        CompletableFuture<Void> diskGoesOn = new CompletableFuture<>();
+        CompletableFuture<Void> syncs = needed.stallSyncsUntil(diskGoesOn);
+        var _ = first.put("last");
+        try {
+            syncs.get(20, TimeUnit.SECONDS);
+            // Without the interrupt Ratis lets the calls on the connection end.
+            Thread.currentThread().interrupt();
+            ((RaftServerRpcWithProxy<?, ?>) first.raft().running().server().getServerRpc()).getProxies()
+                    .resetProxy(needed.raft().running().server().getId());
+        } finally {
+            Thread.interrupted();
+            diskGoesOn.complete(null);
+        }
+
+        Members.await("it is committed", () -> first.state().commands().contains("last"));
     }
 
     @Test
