@@ -12,6 +12,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -39,6 +40,8 @@ final class FollowerInbox {
     private CompletableFuture<?> written = CompletableFuture.completedFuture(null);
     /** The leader's term and the last index of the batch that was handed over last. */
     private LogPosition handedOver = LogPosition.NONE;
+    /** Of the snapshot that is coming in; 0 after a failure. */
+    private int nextChunk;
 
     FollowerInbox(RaftServer server) { this.server = server; }
 
@@ -79,16 +82,32 @@ final class FollowerInbox {
             // Ratis would make the path again, and fill whatever file system lies under it.
             throw new IOException("the folder of " + server.getId() + " is gone");
         }
-        if (request.getSnapshotChunk().getRequestIndex() == 0 && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
-            machine.incoming().clear();
+        int chunk = request.getSnapshotChunk().getRequestIndex();
+        if (request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
+            takeInTurn(chunk, machine);
         }
         try {
-            return server.installSnapshot(request);
+            InstallSnapshotReplyProto reply = server.installSnapshot(request);
+            if (reply.getResult() == InstallSnapshotResult.SUCCESS || reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
+                nextChunk = chunk + 1;
+            }
+            return reply;
         } catch (IOException | RuntimeException e) {
             if (machine.paused()) {
                 machine.installFailed(e);
             }
             throw e;
+        }
+    }
+
+    /** Ratis refuses a chunk out of turn too, but counts it as being written for ever: this member would never again miss a leader. */
+    private void takeInTurn(int chunk, LogStateMachine<?> machine) throws IOException {
+        if (chunk != 0 && chunk != nextChunk) {
+            throw new IOException(server.getId() + " does not take chunk " + chunk + " of a snapshot without the one before");
+        }
+        nextChunk = 0;
+        if (chunk == 0) {
+            machine.incoming().clear();
         }
     }
 

@@ -66,7 +66,7 @@ class IncomingSnapshotTest {
     }
 
     private void install() throws IOException {
-        leader.install(snapshot, ALL);
+        leader.install(snapshot, 0, ALL);
         Members.await("it opens the snapshot", () -> !follower.raft().installs());
     }
 
@@ -104,12 +104,20 @@ class IncomingSnapshotTest {
     @Test
     void transfersThatBreakOffDoNotFillTheDisk() throws Exception {
         for (int i = 0; i < 3; i++) {
-            leader.install(snapshot, 1);
+            leader.install(snapshot, 0, 1);
         }
         assertThat(StableFiles.list(config.directory().resolve("scratch"))).hasSize(1);
 
         install();
         goesOnBehindTheSnapshot();
+    }
+
+    /** So it is with the chunks that are on their way behind one that failed. */
+    @Test
+    void stillMissesItsLeaderAfterAChunkOutOfTurn() {
+        assertThatThrownBy(() -> leader.install(snapshot, 1, 2)).hasMessageContaining("chunk");
+
+        Members.await("it stands for election", () -> follower.raft().status().leader().isEmpty());
     }
 
     @Test
@@ -150,7 +158,7 @@ class IncomingSnapshotTest {
 
     @Test
     void writesNoSnapshotWhereItsDiskWas() throws Exception {
-        leader.install(snapshot, 1);
+        leader.install(snapshot, 0, 1);
         Path away = Files.move(config.directory(), directory.resolve("away"));
 
         assertThatThrownBy(this::install).hasMessageContaining("is gone");

@@ -79,12 +79,12 @@ final class ScriptedLeader implements AutoCloseable {
         return reply;
     }
 
-    /** Sends the first files of a checkpoint, each on a stream of its own, and waits for the answers. */
-    void install(Checkpoints.Checkpoint checkpoint, int count) throws IOException {
+    /** Sends the files of a checkpoint from one number to before another, each on a stream of its own, and waits for the answers. */
+    void install(Checkpoints.Checkpoint checkpoint, int from, int to) throws IOException {
         List<Path> files = StableFiles.list(checkpoint.directory());
         SnapshotChunkProto.Builder chunk = SnapshotChunkProto.newBuilder().setRequestId(UUID.randomUUID().toString())
                 .setTermIndex(new OutgoingSnapshot(checkpoint).getTermIndex().toProto());
-        for (int i = 0; i < Math.min(count, files.size()); i++) {
+        for (int i = from; i < Math.min(to, files.size()); i++) {
             byte[] bytes = Files.readAllBytes(files.get(i));
             chunk.setRequestIndex(i).setDone(i == files.size() - 1).clearFileChunks().addFileChunks(FileChunkProto.newBuilder()
                     .setFilename("sm/" + checkpoint.directory().getFileName() + "/" + files.get(i).getFileName()).setDone(true)
