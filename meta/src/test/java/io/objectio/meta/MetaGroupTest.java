@@ -124,6 +124,20 @@ class MetaGroupTest {
     }
 
     @Test
+    @DisplayName("S51: a leader that is to go has its successor take it out")
+    void aLeaderDoesNotTakeItselfOut() throws Exception {
+        NodeFixture.Node first = leader();
+        NodeId leaving = configs.get(nodes.indexOf(first)).node();
+
+        assertThat(fixture.ask(first.address(), new AdminRequest.RemovePeer(leaving)))
+                .isInstanceOfSatisfying(AdminResponse.GroupChanged.class, answer -> assertThat(answer.done()).isTrue());
+
+        assertThat(nodes).as("without an election afterwards").anyMatch(node -> !node.equals(first) && node.node().leading());
+        assertThat(((AdminResponse.MetaStatus) fixture.ask(leader().address(), new AdminRequest.GetMetaStatus())).members()).hasSize(2);
+        await("it is told", first.node()::isRemoved);
+    }
+
+    @Test
     @DisplayName("S80: a second partition takes the place of the first on both sides of the cut")
     void aPartitionCanBeCutShort() throws Exception {
         NodeFixture.Node leader = leader();

@@ -136,7 +136,10 @@ final class Membership {
         return change(next, "take in " + id + earlier.map(peer -> " in place of " + peer.getId()).orElse(""));
     }
 
-    /** Takes a member out; refused if too few of the rest are alive to go on. */
+    /**
+     * Takes a member out; refused if too few of the rest are alive to go on. Asked to take out itself, the leader hands over and ends with NOT_LEADER:
+     * Ratis would leave the group without a leader until an election, and close under a lock for which it then waits.
+     */
     CompletableFuture<Void> remove(NodeId node) {
         RaftPeer leaving = find(node)
                 .orElseThrow(() -> new IllegalArgumentException("there is no member " + node + "; there are " + names()));
@@ -145,6 +148,11 @@ final class Membership {
         if (alive * 2 <= next.size()) {
             throw new IllegalArgumentException("without " + node + " only " + alive + " of " + next.size()
                     + " members would be alive, which is no majority: nothing could be written any more. Bring another one back first.");
+        }
+        if (leaving.getId().equals(server.getId())) {
+            return transfer(Optional.empty(), ALIVE).thenCompose(_ -> CompletableFuture.failedFuture(
+                    new ProposalFailed(ProposalFailed.Code.NOT_LEADER, "another member leads now, and takes this one out",
+                            Optional.empty())));
         }
         return change(next, "take out " + leaving.getId());
     }

@@ -255,8 +255,10 @@ public final class RaftMember<R> implements AutoCloseable {
         return leading(membership -> membership.admit(node, incarnation));
     }
 
-    /** Takes a member out. */
-    public CompletableFuture<Void> remove(NodeId node) { return leading(membership -> membership.remove(node)); }
+    /** Takes a member out. For this one it only hands leadership over, and ends with NOT_LEADER: ask the next leader. */
+    public CompletableFuture<Void> remove(NodeId node) {
+        return leading(membership -> membership.remove(node));
+    }
 
     /** Lets that member lead, or whichever is best. */
     public CompletableFuture<Void> transferLeadership(Optional<NodeId> to) {

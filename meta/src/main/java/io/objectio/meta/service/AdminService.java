@@ -98,12 +98,17 @@ final class AdminService implements AutoCloseable {
         }
         Optional<String> leader = metaLog.leaderElsewhere();
         if (leader.isPresent() && peer.role() != RpcPeer.Role.META) {
-            return rpc.call(leader.get(), request, FORWARD_DEADLINE)
-                    .exceptionally(failure -> unanswered(request, RpcException.causeOf(failure),
-                            "the leader at " + leader.get() + " does not answer"));
+            return forward(rpc, leader.get(), request);
         }
         return CompletableFuture.supplyAsync(() -> answered(request), threads)
                 .exceptionally(failure -> MetaLog.failure(failure, true));
+    }
+
+    /** The answer of the leader at that address, or why there is none. */
+    static CompletableFuture<Message> forward(Rpc rpc, String leader, AdminRequest request) {
+        return rpc.call(leader, request, FORWARD_DEADLINE)
+                .exceptionally(
+                        failure -> unanswered(request, RpcException.causeOf(failure), "the leader at " + leader + " does not answer"));
     }
 
     private Message answered(AdminRequest request) {

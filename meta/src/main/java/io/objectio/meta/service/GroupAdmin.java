@@ -9,6 +9,7 @@ import io.objectio.meta.raft.MemberView;
 import io.objectio.meta.raft.RaftMemberConfig;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.Message;
@@ -71,11 +72,7 @@ final class GroupAdmin {
     Message answer(AdminRequest.OfGroup request) throws InterruptedException {
         return switch (request) {
             case AdminRequest.AddPeer(var address) -> addPeer(address);
-            case AdminRequest.RemovePeer(var node) -> {
-                metaLog.member().remove(node).join();
-                yield new AdminResponse.GroupChanged(true,
-                        node + " is no member any more; what it holds in its folder is of no use to it.");
-            }
+            case AdminRequest.RemovePeer remove -> removePeer(remove);
             case AdminRequest.TestPartition cut -> cut(cut, false);
             case AdminRequest.TransferLeader(var to) -> {
                 metaLog.member().transferLeadership(to).join();
@@ -142,13 +139,32 @@ final class GroupAdmin {
         }
         long end = ticker.nanos() + PEER_ARRIVES.toNanos();
         while (memberAt(address).isEmpty() && ticker.nanos() < end) {
-            CompletableFuture<Void> pause = new CompletableFuture<>();
-            scheduler.schedule(LOOK, () -> pause.complete(null));
-            pause.join();
+            pause();
         }
         return memberAt(address).map(node -> new AdminResponse.GroupChanged(true, node + " at " + address + " is a member."))
                 .orElseGet(() -> new AdminResponse.GroupChanged(false, "A node answers at " + address + " and is not a member after "
                         + PEER_ARRIVES.toSeconds() + " s. Its log says why; it has to be started with --join."));
+    }
+
+    private Message removePeer(AdminRequest.RemovePeer request) {
+        Message answer = metaLog.member().remove(request.node())
+                .<Message>thenApply(_ -> new AdminResponse.GroupChanged(true,
+                        request.node() + " is no member any more; what it holds in its folder is of no use to it."))
+                .exceptionally(failure -> MetaLog.failure(failure, true)).join();
+        // It has handed over to go itself, and its successor needs a moment to be ready.
+        long end = ticker.nanos() + CALL.toNanos();
+        while (request.node().equals(metaLog.member().node()) && ticker.nanos() < end && answer instanceof MetaResponse.Failed failed
+                && (failed.error() == MetaError.NOT_LEADER || failed.error() == MetaError.NO_QUORUM)) {
+            pause();
+            answer = metaLog.leaderElsewhere().map(leader -> AdminService.forward(rpc, leader, request).join()).orElse(answer);
+        }
+        return answer;
+    }
+
+    private void pause() {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        scheduler.schedule(LOOK, () -> over.complete(null));
+        over.join();
     }
 
     private Optional<String> memberAt(String address) {
