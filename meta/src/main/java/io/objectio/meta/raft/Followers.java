@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /** What Ratis knows of the other members, by their peer names; little, unless this one leads. Any thread. */
@@ -17,6 +19,13 @@ final class Followers {
         division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()
                 .forEach(other -> silent.put(other.getId().getId().toStringUtf8(), other.getLastRpcElapsedTimeMs()));
         return silent;
+    }
+
+    /** Without a newcomer, and without one that was taken out while this leader was elected: Ratis goes on calling that one for the whole term. */
+    static Map<String, Long> onlyMembers(RaftServer.Division division, Map<String, Long> byPeer) {
+        RaftConfiguration configuration = division.getRaftConf();
+        return byPeer.entrySet().stream().filter(peer -> configuration.getPeer(RaftPeerId.valueOf(peer.getKey())) != null)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     static Map<String, Long> committed(RaftServer.Division division) {

@@ -224,8 +224,7 @@ final class LeaderView<R> {
     private void watchLogs(boolean leads) {
         Map<String, Long> synced = new HashMap<>();
         if (leads) {
-            synced.putAll(alone() ? Map.of() : Followers.synced(division));
-            membership.newcomer().ifPresent(synced::remove);
+            synced.putAll(alone() ? Map.of() : Followers.onlyMembers(division, Followers.synced(division)));
             synced.put(server.getId().toString(), division.getRaftLog().getFlushIndex());
         }
         if (hungLogs.look(ticker.nanos(), last().index(), synced) && steppingDown.isDone()) {
@@ -253,8 +252,7 @@ final class LeaderView<R> {
             ledSince = ticker.nanos();
         }
         if (leads && !alone() && ticker.nanos() - ledSince > timeouts.max().toNanos()) {
-            Map<String, Long> others = Followers.silentMillis(division);
-            membership.newcomer().ifPresent(others::remove);
+            Map<String, Long> others = Followers.onlyMembers(division, Followers.silentMillis(division));
             long heard = 1 + others.values().stream().filter(millis -> millis <= timeouts.max().toMillis()).count();
             silent = heard * 2 <= others.size() + 1;
         }

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,14 @@ final class Members {
                 end.join();
             });
             return reached;
+        }
+
+        /** With the calls that are under way on it: only without the interrupt would Ratis let them end. */
+        void breakConnectionTo(Member other) {
+            Thread.currentThread().interrupt();
+            ((RaftServerRpcWithProxy<?, ?>) raft.running().server().getServerRpc()).getProxies()
+                    .resetProxy(other.raft.running().server().getId());
+            Thread.interrupted();
         }
 
         void awaitReady() throws Exception { raft.whenReady().get(20, TimeUnit.SECONDS); }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -138,12 +137,8 @@ class RaftGroupTest {
         var _ = first.put("last");
         try {
             syncs.get(20, TimeUnit.SECONDS);
-            // Without the interrupt Ratis lets the calls on the connection end.
-            Thread.currentThread().interrupt();
-            ((RaftServerRpcWithProxy<?, ?>) first.raft().running().server().getServerRpc()).getProxies()
-                    .resetProxy(needed.raft().running().server().getId());
+            first.breakConnectionTo(needed);
         } finally {
-            Thread.interrupted();
             diskGoesOn.complete(null);
         }
 

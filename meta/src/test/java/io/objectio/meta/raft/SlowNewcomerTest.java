@@ -3,6 +3,7 @@ package io.objectio.meta.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.NodeId;
+import io.objectio.common.time.SystemScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +109,34 @@ class SlowNewcomerTest {
         followers.getLast().close();
         assertThat(CompletableFuture.runAsync(() -> Members.await("it steps down", () -> !leader.raft().status().leading())))
                 .as("long before the newcomer is given up").succeedsWithin(Duration.ofSeconds(10));
+    }
+
+    /** Ratis goes on sending to it for the whole term. */
+    @Test
+    void oneThatWasTakenOutDuringAnElectionHasNoSayEither() throws Exception {
+        for (RaftMemberConfig config : Members.group(directory, 4)) {
+            // The last one never stands: it would end as taken out, and its vote is needed.
+            timeouts = new RaftTimeouts(timeouts.min(), members.size() < 3 ? timeouts.max() : Duration.ofDays(1));
+            start(config.self(), config.begin());
+        }
+        Members.Member first = Members.leader(members);
+        Members.Member leaving = members.getLast();
+        List<Members.Member> rest = members.stream().filter(member -> !member.equals(first) && !member.equals(leaving)).toList();
+        first.putNow("before");
+        long before = first.raft().committed();
+        var _ = first.stallSyncsUntil(diskGoesOn);
+        var _ = first.raft().remove(leaving.raft().node());
+        Members.await("the change has begun", () -> rest.stream().allMatch(member -> member.raft().self().last().index() > before));
+        try (SystemScheduler timer = new SystemScheduler("cut")) {
+            members.forEach(member -> member.raft().partition().begin(List.of(first.raft().node()), Duration.ofHours(1), timer));
+        }
+        Members.Member second = Members.leader(rest);
+
+        leaving.close();
+        Members.await("it has been silent for long",
+                () -> second.raft().status().members().stream().anyMatch(member -> member.silentMillis() > 3_000));
+
+        assertThat(second.putNow("with two of three")).isEqualTo(2);
     }
 
     @Test
