@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -26,6 +27,14 @@ final class Followers {
         RaftConfiguration configuration = division.getRaftConf();
         return byPeer.entrySet().stream().filter(peer -> configuration.getPeer(RaftPeerId.valueOf(peer.getKey())) != null)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** The members that a leader does not call any more: with a newcomer Ratis gives up each one whose appender has failed in this term. */
+    static List<String> givenUp(RaftServer.Division division) {
+        List<RaftPeerId> members = division.getRaftConf().getAllPeers().stream().map(RaftPeer::getId).toList();
+        Map<String, Long> called = silentMillis(division);
+        return members.stream().filter(peer -> !peer.equals(division.getId())).map(RaftPeerId::toString)
+                .filter(peer -> !called.isEmpty() && !called.containsKey(peer)).toList();
     }
 
     static Map<String, Long> committed(RaftServer.Division division) {

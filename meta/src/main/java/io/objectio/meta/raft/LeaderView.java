@@ -216,6 +216,11 @@ final class LeaderView<R> {
         }
         watchProgress(applied, committed);
         watchLogs(leads);
+        List<String> givenUp = leads && steppingDown.isDone() ? Followers.givenUp(division) : List.of();
+        if (!givenUp.isEmpty()) {
+            log.warn("the leader of the metadata steps down: it would send nothing more to peers={}", givenUp);
+            steppingDown = membership.resign(HAND_OVER);
+        }
     }
 
     /** The term in the vote file. */

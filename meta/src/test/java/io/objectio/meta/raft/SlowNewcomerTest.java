@@ -11,8 +11,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -109,6 +114,31 @@ class SlowNewcomerTest {
         followers.getLast().close();
         assertThat(CompletableFuture.runAsync(() -> Members.await("it steps down", () -> !leader.raft().status().leading())))
                 .as("long before the newcomer is given up").succeedsWithin(Duration.ofSeconds(10));
+    }
+
+    /** Ratis takes a member whose appender it has started again for a newcomer, and gives it up with the real one. */
+    @Test
+    void aNewcomerThatIsGivenUpTakesNoMemberWithIt() throws Exception {
+        timeouts = new RaftTimeouts(Duration.ofMillis(250), Duration.ofMillis(500));
+        Members.Member leader = leaderOf(3);
+        ByteString group = leader.raft().running().machine().getGroupId().toByteString();
+        AtomicBoolean failed = new AtomicBoolean();
+        CodeInjectionForTesting.put(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST, (_, _, sent) -> {
+            if (sent[0] instanceof AppendEntriesRequestProto append && append.getServerRequest().getRaftGroupId().getId().equals(group)
+                    && !failed.getAndSet(true)) {
+                throw new IllegalStateException("an appender fails once");
+            }
+            return false;
+        });
+        try {
+            Members.await("an appender has failed", failed::get);
+        } finally {
+            CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
+        }
+        assertThat(leader.raft().admit(Members.peer("meta9"), 1)).failsWithin(Duration.ofSeconds(30));
+
+        Members.await("all get a write", () -> Members.leader(members).put("after").handle((_, _) -> members.stream()
+                .allMatch(member -> member.state().commands().contains("after"))).join());
     }
 
     /** Ratis goes on sending to it for the whole term. */
