@@ -60,11 +60,11 @@ final class BoundedAppender extends GrpcLogAppender {
 
     /**
      * An acknowledgement that went with its connection comes again only for a later entry, never for a heartbeat. A new leader takes no later one until its first is
-     * committed.
+     * committed. Only when a heartbeat is due, so as not to cross an answer that is just being taken.
      */
     private void repeatIfUnanswered() {
         long last = getFollower().getNextIndex() - 1;
-        if (!hasPendingDataRequests() && last == getRaftLog().getNextIndex() - 1
+        if (getHeartbeatWaitTimeMs() <= 0 && !hasPendingDataRequests() && last == getRaftLog().getNextIndex() - 1
                 && last > Math.max(getFollower().getMatchIndex(), getRaftLog().getLastCommittedIndex())) {
             getFollower().setNextIndex(last);
         }

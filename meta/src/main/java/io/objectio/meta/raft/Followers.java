@@ -31,10 +31,10 @@ final class Followers {
 
     /** The members that a leader does not call any more: with a newcomer Ratis gives up each one whose appender has failed in this term. */
     static List<String> givenUp(RaftServer.Division division) {
-        List<RaftPeerId> members = division.getRaftConf().getAllPeers().stream().map(RaftPeer::getId).toList();
+        List<RaftPeerId> members = division.getRaftConf().getCurrentPeers().stream().map(RaftPeer::getId).toList();
         Map<String, Long> called = silentMillis(division);
         return members.stream().filter(peer -> !peer.equals(division.getId())).map(RaftPeerId::toString)
-                .filter(peer -> !called.isEmpty() && !called.containsKey(peer)).toList();
+                .filter(peer -> !called.containsKey(peer)).toList();
     }
 
     static Map<String, Long> committed(RaftServer.Division division) {

@@ -53,6 +53,7 @@ final class LeaderView<R> {
     private static final Logger log = LoggerFactory.getLogger(LeaderView.class);
     private static final Duration END_EXPLAINED = Duration.ofSeconds(3);
     private static final Duration HAND_OVER = Duration.ofSeconds(1);
+    private static final int LOOKS_WITHOUT_ALL = 10;
 
     private record ConfigurationSize(RaftConfiguration configuration, int peers) {}
 
@@ -73,6 +74,7 @@ final class LeaderView<R> {
     // Only the watch thread:
     private boolean led;
     private long ledSince;
+    private int looksWithoutAll;
 
     private final Standstill standstill;
     private Optional<Long> endedAt = Optional.empty();
@@ -216,8 +218,14 @@ final class LeaderView<R> {
         }
         watchProgress(applied, committed);
         watchLogs(leads);
-        List<String> givenUp = leads && steppingDown.isDone() ? Followers.givenUp(division) : List.of();
-        if (!givenUp.isEmpty()) {
+        watchGivenUp(leads);
+    }
+
+    /** For a moment a member is missing also while its appender is replaced. */
+    private void watchGivenUp(boolean leads) {
+        List<String> givenUp = leads ? Followers.givenUp(division) : List.of();
+        looksWithoutAll = givenUp.isEmpty() ? 0 : looksWithoutAll + 1;
+        if (looksWithoutAll > LOOKS_WITHOUT_ALL && steppingDown.isDone()) {
             log.warn("the leader of the metadata steps down: it would send nothing more to peers={}", givenUp);
             steppingDown = membership.resign(HAND_OVER);
         }

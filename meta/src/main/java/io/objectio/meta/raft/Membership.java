@@ -140,7 +140,7 @@ final class Membership {
      * Takes a member out; refused if too few of the rest are alive to go on. Asked to take out itself, the leader hands over and ends with NOT_LEADER:
      * Ratis would leave the group without a leader until an election, and close under a lock for which it then waits.
      */
-    CompletableFuture<Void> remove(NodeId node) {
+    CompletableFuture<Void> remove(NodeId node, Duration handOver) {
         RaftPeer leaving = find(node)
                 .orElseThrow(() -> new IllegalArgumentException("there is no member " + node + "; there are " + names()));
         List<RaftPeer> next = without(leaving);
@@ -150,7 +150,7 @@ final class Membership {
                     + " members would be alive, which is no majority: nothing could be written any more. Bring another one back first.");
         }
         if (leaving.getId().equals(server.getId())) {
-            return transfer(Optional.empty(), ALIVE).thenCompose(_ -> CompletableFuture.failedFuture(
+            return transfer(Optional.empty(), handOver).thenCompose(_ -> CompletableFuture.failedFuture(
                     new ProposalFailed(ProposalFailed.Code.NOT_LEADER, "another member leads now, and takes this one out",
                             Optional.empty())));
         }

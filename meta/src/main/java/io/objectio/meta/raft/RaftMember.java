@@ -257,7 +257,7 @@ public final class RaftMember<R> implements AutoCloseable {
 
     /** Takes a member out. For this one it only hands leadership over, and ends with NOT_LEADER: ask the next leader. */
     public CompletableFuture<Void> remove(NodeId node) {
-        return leading(membership -> membership.remove(node));
+        return leading(membership -> membership.remove(node, TRANSFER));
     }
 
     /** Lets that member lead, or whichever is best. */

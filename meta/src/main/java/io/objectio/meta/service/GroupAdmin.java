@@ -29,6 +29,7 @@ final class GroupAdmin {
     private static final Logger log = LoggerFactory.getLogger(GroupAdmin.class);
     private static final Duration CALL = Duration.ofSeconds(3);
     private static final Duration PEER_ARRIVES = Duration.ofSeconds(30);
+    private static final Duration SUCCESSOR_READY = Duration.ofSeconds(10);
     private static final Duration MAX_PARTITION = Duration.ofHours(24);
     private static final Duration LOOK = Duration.ofMillis(200);
 
@@ -152,7 +153,7 @@ final class GroupAdmin {
                         request.node() + " is no member any more; what it holds in its folder is of no use to it."))
                 .exceptionally(failure -> MetaLog.failure(failure, true)).join();
         // It has handed over to go itself, and its successor needs a moment to be ready.
-        long end = ticker.nanos() + CALL.toNanos();
+        long end = ticker.nanos() + SUCCESSOR_READY.toNanos();
         while (request.node().equals(metaLog.member().node()) && ticker.nanos() < end && answer instanceof MetaResponse.Failed failed
                 && (failed.error() == MetaError.NOT_LEADER || failed.error() == MetaError.NO_QUORUM)) {
             pause();

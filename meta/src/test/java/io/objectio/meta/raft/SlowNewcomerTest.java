@@ -160,13 +160,13 @@ class SlowNewcomerTest {
         try (SystemScheduler timer = new SystemScheduler("cut")) {
             members.forEach(member -> member.raft().partition().begin(List.of(first.raft().node()), Duration.ofHours(1), timer));
         }
-        Members.Member second = Members.leader(rest);
+        Members.leader(rest);
 
         leaving.close();
-        Members.await("it has been silent for long",
-                () -> second.raft().status().members().stream().anyMatch(member -> member.silentMillis() > 3_000));
+        Members.await("it has been silent for long", () -> rest.stream().flatMap(member -> member.raft().status().members().stream())
+                .anyMatch(member -> member.silentMillis() > 3_000));
 
-        assertThat(second.putNow("with two of three")).isEqualTo(2);
+        Members.await("two of three take a write", () -> Members.leader(rest).put("after").handle((_, failure) -> failure == null).join());
     }
 
     @Test
