@@ -109,12 +109,17 @@ class_archive() { # $1: name of the program; prints a flag on each line
     [ -z "${OBJECTIO_CLASSPATH:-}" ] || return 0
     [ -w "$CLASSPATH_DIR" ] && [ -w "$CLASSPATH_DIR/.." ] || return 0
     archive="$CLASSPATH_DIR/../$1.jsa"
-    jars=$(ls -ln "$CLASSPATH_DIR" | cksum)
+    jars=$(ls -ln "$CLASSPATH_DIR" | cksum | tr ' ' -)
+    # All programs share the libraries of these jars, and one may be about to load them.
+    libraries="$CLASSPATH_DIR/../native/$jars"
     if [ "$(cat "$archive.jars" 2>/dev/null)" != "$jars" ]; then
-        rm -f -- "$archive" "$CLASSPATH_DIR/../native/"*
+        rm -f -- "$archive"
+        for other in "$CLASSPATH_DIR/../native/"*; do
+            [ "$other" = "$libraries" ] || rm -rf -- "$other"
+        done
         printf '%s\n' "$jars" >"$archive.jars"
     fi
-    printf '%s\n' "-Dobjectio.nativeFolder=$CLASSPATH_DIR/../native" -XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=$archive" \
+    printf '%s\n' "-Dobjectio.nativeFolder=$libraries" -XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=$archive" \
         -Xlog:cds=off -Xlog:cds+dynamic=off
 }
 

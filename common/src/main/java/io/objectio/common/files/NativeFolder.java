@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * and they stay there when the process is killed.
  */
 public final class NativeFolder {
-    /** Named by the launchers, which also empty it when the jars change. */
+    /** Named by the launchers, which name another one when the jars change. */
     private static final String PROPERTY = "objectio.nativeFolder";
     private static final Logger log = LoggerFactory.getLogger(NativeFolder.class);
 

@@ -42,6 +42,22 @@ class LaunchersTest {
                 .containsSequence("-cp", home.resolve("lib") + "/*").endsWith("two words", "");
     }
 
+    /** The OSD may be between unpacking and loading it. */
+    @Test
+    void theFirstStartOfAnotherProgramKeepsAnUnpackedLibraryAndOtherJarsDoNot() throws Exception {
+        String flag = "-Dobjectio.nativeFolder=";
+        Path folder = run(0, home.resolve("bin/objectio-osd").toString()).stream().filter(word -> word.startsWith(flag))
+                .map(word -> Path.of(word.substring(flag.length())).normalize()).findFirst().orElseThrow();
+        Path library = Files.createFile(Files.createDirectories(folder).resolve("library.so"));
+
+        run(0, home.resolve("bin/objectio-gateway").toString());
+        assertThat(library).exists();
+
+        Files.createFile(home.resolve("lib/later.jar"));
+        run(0, home.resolve("bin/objectio-gateway").toString());
+        assertThat(library).doesNotExist();
+    }
+
     @Test
     void giveJavaTheTemporaryFolder() throws Exception {
         String osd = home.resolve("bin/objectio-osd").toString();
