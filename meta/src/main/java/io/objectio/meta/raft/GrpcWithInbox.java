@@ -3,6 +3,8 @@ package io.objectio.meta.raft;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -18,6 +20,14 @@ import org.apache.ratis.server.leader.LogAppender;
 
 /** Ratis' gRPC, the same on the wire, with a {@link FollowerInbox} between it and the server, and a {@link BoundedAppender} for each follower. Public because Ratis makes it from its name. */
 public final class GrpcWithInbox implements RpcType {
+    /** Held, or its level would be collected with it. */
+    private static final Logger CHANNELS = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl");
+
+    static {
+        // It writes a stack trace past our log for each try to resolve a member's name. Ratis says the same, and counts the repeats.
+        CHANNELS.setLevel(Level.SEVERE);
+    }
+
     @Override
     public String name() { return GrpcWithInbox.class.getName(); }
 
