@@ -62,6 +62,8 @@ class NeverStuckTest {
             CompletableFuture<?> change = CompletableFuture.completedFuture(null);
             if (random.nextInt(3) == 0) {
                 change = changeMembers(leader);
+            } else if (running.size() > 2 && random.nextInt(8) == 0) {
+                leaveBehind(any());
             } else if (running.size() > 2 && random.nextBoolean()) {
                 down = Optional.of(any());
                 tell("down: " + down.get().node());
@@ -93,6 +95,19 @@ class NeverStuckTest {
         RaftMemberConfig config = Members.config(directory, peer, new RaftMemberConfig.Begin.AsNewcomer(invitation), any().timeouts());
         running.put(config, Members.start(config));
         return leader.raft().admit(peer, invitation.incarnation());
+    }
+
+    /** It starts when the others have no log of what it lacks any more. */
+    private void leaveBehind(RaftMemberConfig config) throws Exception {
+        tell("leave behind " + config.node());
+        stop(config);
+        for (int i = 0; i < RaftSettings.KEPT_ENTRIES + 100; i++) {
+            Members.leader(List.copyOf(running.values())).put("x".repeat(1_200)).handle((_, _) -> null).join();
+        }
+        for (Members.Member member : running.values()) {
+            member.raft().checkpoint().handle((_, _) -> null).join();
+        }
+        running.put(config, Members.start(config));
     }
 
     private void mishap(RaftMemberConfig config) throws Exception {
