@@ -52,7 +52,7 @@ build_if_needed() {
     fi
 }
 
-help_if_asked() { # $1: the daemon's configuration file, then its arguments: prints what the script and that file say, and ends
+help_if_asked() { # $1: the daemon's configuration file, then its arguments: prints what the script and that file say, or the version, and ends
     file="$OBJECTIO_HOME/conf/$1"
     shift
     for word; do
@@ -61,6 +61,8 @@ help_if_asked() { # $1: the daemon's configuration file, then its arguments: pri
             printf '%s\n\n' "Every key of the file below is a flag, too: --listen HOST:PORT. --config FILE names another file."
             cat "$file"
             exit 0
+        elif [ "$word" = --version ] || [ "$word" = -V ]; then
+            exec "$OBJECTIO_HOME/bin/objectio-cli" --version
         fi
     done
 }

@@ -58,6 +58,13 @@ class LaunchersTest {
         assertThat(library).doesNotExist();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"objectio-gateway", "objectio-meta", "objectio-osd", "objectio-repair"})
+    void aDaemonSaysTheVersionOfTheBuild(String launcher) throws Exception {
+        assertThat(run(0, home.resolve("bin").resolve(launcher).toString(), "--version"))
+                .isEqualTo(run(0, home.resolve("bin/objectio-cli").toString(), "--version"));
+    }
+
     @Test
     void giveJavaTheTemporaryFolder() throws Exception {
         String osd = home.resolve("bin/objectio-osd").toString();

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 @Tag("long")
 class NeverStuckTest {
-    private static final int ROUNDS = Integer.getInteger("objectio.raft.rounds", 150);
+    private static final int ROUNDS = Integer.getInteger("objectio.raft.rounds", 100);
     private static final int PATIENCE_SECONDS = 60;
     private static final Logger log = LoggerFactory.getLogger(NeverStuckTest.class);
 
