@@ -72,8 +72,8 @@ final class SoleSurvivor<R> {
         Path group = folder.groupFolder(identity.group());
         try (ReplicatedState<R> state = states.open(guard.installed())) {
             applied = state.applied();
-            alone = state.configuration().isPresent() && GroupPeers.in(state.configuration().get()).size() == 1;
             kept = SurvivingLog.read(group, applied);
+            alone = isAlone(state, kept);
             witnesses = witnesses(state, kept);
         }
         int seen = wish.witnesses().generation(List.copyOf(witnesses));
@@ -104,6 +104,20 @@ final class SoleSurvivor<R> {
         log.warn("the metadata group begins anew with this member node={} keeps={} group={} generation={}", self.node(), kept.last(),
                 next.group(), next.generation());
         return next;
+    }
+
+    /** Members count as soon as the log names them, and in the middle of a change those of before do too. */
+    private boolean isAlone(ReplicatedState<R> state, SurvivingLog kept) throws IOException {
+        List<RaftConfigurationProto> named = new ArrayList<>();
+        if (state.configuration().isPresent()) {
+            named.add(RaftConfigurationProto.parseFrom(state.configuration().get()));
+        }
+        kept.replay(state.applied(), entry -> {
+            if (entry.hasConfigurationEntry()) {
+                named.add(entry.getConfigurationEntry());
+            }
+        });
+        return !named.isEmpty() && named.getLast().getPeersCount() == 1 && named.getLast().getOldPeersCount() == 0;
     }
 
     /** After a crash the state lacks those that came last. */

@@ -116,6 +116,29 @@ class SlowNewcomerTest {
                 .as("long before the newcomer is given up").succeedsWithin(Duration.ofSeconds(10));
     }
 
+    @Test
+    void theOnlyMemberCanGoOnAloneWhenItsNewcomerIsLostAsItBeginsToCount() throws Exception {
+        Members.Member leader = leaderOf(1);
+        leader.putNow("before");
+        long last = leader.raft().committed();
+        RaftMemberConfig.Peer peer = Members.peer("meta2");
+        Invitation invitation = leader.raft().invite(peer.node()).get();
+        start(peer, new RaftMemberConfig.Begin.AsNewcomer(invitation)).raft().running().machine().beforeSync(index -> {
+            if (index > last) {
+                diskGoesOn.join();
+            }
+        });
+        var _ = leader.raft().admit(peer, invitation.incarnation());
+        Members.await("it counts", () -> leader.raft().peers().size() == 2);
+        leader.close();
+
+        Members.Member alone = start(Members.peer("meta1"), new RaftMemberConfig.Begin.AsSurvivor(false));
+
+        alone.awaitReady();
+        assertThat(alone.raft().peers()).hasSize(1);
+        assertThat(alone.state().commands()).contains("before");
+    }
+
     /** Ratis takes a member whose appender it has started again for a newcomer, and gives it up with the real one. */
     @Test
     void aNewcomerThatIsGivenUpTakesNoMemberWithIt() throws Exception {
