@@ -150,9 +150,9 @@ final class Membership {
                     + " members would be alive, which is no majority: nothing could be written any more. Bring another one back first.");
         }
         if (leaving.getId().equals(server.getId())) {
-            return transfer(Optional.empty(), handOver).thenCompose(_ -> CompletableFuture.failedFuture(
-                    new ProposalFailed(ProposalFailed.Code.NOT_LEADER, "another member leads now, and takes this one out",
-                            Optional.empty())));
+            return transfer(Optional.empty(), handOver).handle((_, failure) -> failure == null ? "it has" : "none took over; try again")
+                    .thenCompose(end -> CompletableFuture.failedFuture(new ProposalFailed(ProposalFailed.Code.NOT_LEADER,
+                            node + " has to hand leadership over before it is taken out, and " + end, Optional.empty())));
         }
         return change(next, "take out " + leaving.getId());
     }

@@ -29,7 +29,7 @@ final class GroupAdmin {
     private static final Logger log = LoggerFactory.getLogger(GroupAdmin.class);
     private static final Duration CALL = Duration.ofSeconds(3);
     private static final Duration PEER_ARRIVES = Duration.ofSeconds(30);
-    private static final Duration SUCCESSOR_READY = Duration.ofSeconds(10);
+    private static final Duration SUCCESSOR_READY = Duration.ofSeconds(15);
     private static final Duration MAX_PARTITION = Duration.ofHours(24);
     private static final Duration LOOK = Duration.ofMillis(200);
 
@@ -148,18 +148,24 @@ final class GroupAdmin {
     }
 
     private Message removePeer(AdminRequest.RemovePeer request) {
-        Message answer = metaLog.member().remove(request.node())
-                .<Message>thenApply(_ -> new AdminResponse.GroupChanged(true,
-                        request.node() + " is no member any more; what it holds in its folder is of no use to it."))
-                .exceptionally(failure -> MetaLog.failure(failure, true)).join();
-        // It has handed over to go itself, and its successor needs a moment to be ready.
+        Message answer = removeHere(request.node());
+        // It hands over to go itself. The successor needs a moment to be ready, and on a busy host it may lose its election.
         long end = ticker.nanos() + SUCCESSOR_READY.toNanos();
         while (request.node().equals(metaLog.member().node()) && ticker.nanos() < end && answer instanceof MetaResponse.Failed failed
                 && (failed.error() == MetaError.NOT_LEADER || failed.error() == MetaError.NO_QUORUM)) {
             pause();
-            answer = metaLog.leaderElsewhere().map(leader -> AdminService.forward(rpc, leader, request).join()).orElse(answer);
+            answer = metaLog.leaderElsewhere().map(leader -> AdminService.forward(rpc, leader, request).join())
+                    .orElseGet(() -> removeHere(request.node()));
         }
         return answer;
+    }
+
+    private Message removeHere(NodeId node) {
+        return metaLog.member().remove(node)
+                .<Message>thenApply(
+                        _ -> new AdminResponse.GroupChanged(true,
+                                node + " is no member any more; what it holds in its folder is of no use to it."))
+                .exceptionally(failure -> MetaLog.failure(failure, true)).join();
     }
 
     private void pause() {
