@@ -6,6 +6,7 @@ import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Scheduler;
 import io.objectio.common.tls.LocalAuthority;
+import io.objectio.common.tls.TlsFileException;
 import io.objectio.gateway.http.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +43,8 @@ final class StandaloneTls {
                 try {
                     ensure(authority, config);
                 } catch (IOException e) {
-                    throw new StartRefused(ExitCode.REFUSED, "https cannot be served: " + e.getMessage(), e);
+                    ExitCode code = e instanceof TlsFileException.NotValidNow ? ExitCode.FAILED : ExitCode.REFUSED;
+                    throw new StartRefused(code, "https cannot be served: " + e.getMessage(), e);
                 }
                 scheduler.repeat(RENEWAL_CHECK, () -> Thread.ofVirtual().name("tls-renewal").start(() -> renew(authority, config)));
                 yield Optional.of(new TlsFiles(authority.serverFile(), authority.serverFile()));

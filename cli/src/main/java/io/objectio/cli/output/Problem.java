@@ -2,6 +2,7 @@ package io.objectio.cli.output;
 
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdState;
+import io.objectio.protocol.admin.AdminResponse.EndingCertificate;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.ClusterStatus;
 import io.objectio.protocol.admin.AdminResponse.Disk;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Something that is not as it should be, in words and numbers, and what to do about it.
@@ -22,6 +24,7 @@ import java.util.Optional;
 record Problem(boolean urgent, String what, String next) {
     private static final int SHARDS = 6;
     private static final int SHARDS_TO_WRITE = 5;
+    private static final int NODES_NAMED = 10;
     /** Of eight disks that are fuller, seven have no room for what one had. */
     private static final int NEARLY_FULL_PERCENT = 85;
     private static final String MAKE_ROOM = "delete objects, or add a disk: objectio-cli osd disk-init, osd disk-add;"
@@ -77,6 +80,17 @@ record Problem(boolean urgent, String what, String next) {
                         + "), and whether others can call that address")));
         alarms.orphans().ifPresent(why -> problems
                 .add(new Problem(false, "Shards that nobody owns keep their space: " + why + ".", "objectio-cli gc status")));
+        if (!alarms.ending().isEmpty()) {
+            problems.add(certificates(alarms.ending()));
+        }
+    }
+
+    private static Problem certificates(List<EndingCertificate> ending) {
+        String nodes = ending.stream().limit(NODES_NAMED).map(EndingCertificate::node).collect(Collectors.joining(", "));
+        return new Problem(false,
+                "Certificates end, the first at " + ending.getFirst().at() + ", and their nodes can then make no connection: " + nodes
+                        + (ending.size() > NODES_NAMED ? " and " + (ending.size() - NODES_NAMED) + " more." : "."),
+                "objectio-cli cluster init as at first, then copy each NODE.pem to its host: docs/operations.md, Certificates");
     }
 
     /** Redundancy is counted by blobs and their owners, so a large object counts once for each of its parts. */

@@ -12,10 +12,12 @@ import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.Disk;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -216,17 +218,30 @@ class ClusterStatusTest {
 
     @Test
     void isNotGreenWhereAnotherCommandWouldWarn() {
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(), true, 0, Optional.empty()))).isEqualTo(8);
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(), true, 0, Optional.empty(), List.of()))).isEqualTo(8);
         assertThat(console.out).contains("RED", "No gateway");
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 2, Optional.empty()))).isEqualTo(9);
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 2, Optional.empty(), List.of()))).isEqualTo(9);
         assertThat(console.out).contains("RED", "A scrub has found 2 blobs");
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd2")), false, 0, Optional.of("too many")))).isEqualTo(8);
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd2")), false, 0, Optional.of("too many"), List.of())))
+                .isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "osd2 has fallen silent", "keep their space: too many.");
     }
 
     @Test
+    void certificatesThatEndSoonAreNotWell() {
+        List<AdminResponse.EndingCertificate> ending = IntStream.rangeClosed(1, 12)
+                .mapToObj(i -> new AdminResponse.EndingCertificate("osd" + i, Instant.parse("2032-01-02T03:04:05Z").plusSeconds(i)))
+                .toList();
+
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 0, Optional.empty(), ending))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "the first at 2032-01-02T03:04:06Z", ": osd1, osd2,", "osd10 and 2 more.",
+                "cluster init");
+    }
+
+    @Test
     void disksOfOsdsThatCannotBeCalledTakeNoShards() {
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd1"), new OsdId("osd2")), false, 0, Optional.empty())))
+        assertThat(
+                statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd1"), new OsdId("osd2")), false, 0, Optional.empty(), List.of())))
                 .isEqualTo(8);
         assertThat(console.out).contains("RED", "Writes are refused: 4 disks take shards");
     }

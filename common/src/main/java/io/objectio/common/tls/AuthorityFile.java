@@ -55,7 +55,7 @@ final class AuthorityFile {
                     e);
         }
         if (!authority.validAt(clock.now())) {
-            throw new TlsFileException("the certificate authority in " + file + " is valid from "
+            throw new TlsFileException.NotValidNow("the certificate authority in " + file + " is valid from "
                     + authority.certificate().getNotBefore().toInstant() + " to " + authority.expires() + " and it is " + clock.now()
                     + ". Correct the clock, or move the file away to have another one made, which all clients have to trust anew.");
         }

@@ -11,6 +11,8 @@ import java.security.KeyStore;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +39,6 @@ import org.slf4j.LoggerFactory;
 public final class NodeTls {
     private static final Logger log = LoggerFactory.getLogger(NodeTls.class);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
-    private static final Duration WARN_BEFORE = Duration.ofDays(30);
     private static final String ALIAS = "node";
 
     private record Contents(String certificate, String authority) {}
@@ -67,9 +68,6 @@ public final class NodeTls {
         this.clock = clock;
         this.shown = read();
         this.name = nameIn(shown.identity());
-        if (expires().isBefore(clock.now().plus(WARN_BEFORE))) {
-            log.warn("this node's certificate ends soon file={} expires={}", certificateFile, expires());
-        }
     }
 
     /** Whom the certificate names. */
@@ -140,7 +138,7 @@ public final class NodeTls {
         Contents contents = contents();
         ServerIdentity identity = ServerIdentity.read(certificateFile, certificateFile);
         if (!identity.validAt(clock.now())) {
-            throw new TlsFileException("the certificate in " + certificateFile + " is valid from "
+            throw new TlsFileException.NotValidNow("the certificate in " + certificateFile + " is valid from "
                     + identity.certificate().getNotBefore().toInstant() + " to " + identity.expires() + " and it is " + clock.now()
                     + ". Correct the clock, or make new ones with 'objectio-cli cluster init'.");
         }
@@ -236,6 +234,17 @@ public final class NodeTls {
 
         abstract X509TrustManager authority();
 
+        /** Before the authority is asked, which says "validity check failed" and no more. */
+        private static void checkTime(X509Certificate shown) throws CertificateException {
+            try {
+                shown.checkValidity();
+            } catch (CertificateExpiredException | CertificateNotYetValidException e) {
+                throw new CertificateException("the certificate of " + NodeName.of(shown).map(NodeName::name).orElse("the other side")
+                        + " is valid from " + shown.getNotBefore().toInstant() + " to " + shown.getNotAfter().toInstant()
+                        + ": correct the clock here, or make new ones with 'objectio-cli cluster init'", e);
+            }
+        }
+
         private void checkRole(X509Certificate[] chain) throws CertificateException {
             NodeName peer = NodeName.of(chain[0])
                     .orElseThrow(
@@ -247,12 +256,14 @@ public final class NodeTls {
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+            checkTime(chain[0]);
             authority().checkClientTrusted(chain, authType);
             checkRole(chain);
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+            checkTime(chain[0]);
             authority().checkServerTrusted(chain, authType);
             checkRole(chain);
         }

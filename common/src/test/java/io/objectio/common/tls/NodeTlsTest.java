@@ -79,6 +79,20 @@ class NodeTlsTest {
     }
 
     @Test
+    void saysWhoseCertificateHasEndedAndWhen() throws Exception {
+        Clock then = () -> Instant.parse("2015-01-01T00:00:00Z");
+        ClusterAuthority old = new ClusterAuthority(directory.resolve("old.pem"), then, RandomSource.secure());
+        Path oldCa = Files.writeString(directory.resolve("old.crt"), old.certificate());
+        Path file = file(old, META);
+        X509Certificate[] ended = ServerIdentity.read(file, file).chain().toArray(X509Certificate[]::new);
+        X509ExtendedTrustManager trust = NodeTls.trusting(oldCa, Set.of("meta"));
+
+        assertThatThrownBy(() -> trust.checkServerTrusted(ended, "UNKNOWN")).hasMessageContainingAll("of meta1", "to 2019-12-31",
+                "cluster init");
+        assertThatThrownBy(() -> trust.checkClientTrusted(ended, "UNKNOWN")).hasMessageContaining("of meta1");
+    }
+
+    @Test
     void takesANewCertificateWithoutARestartAndKeepsTheOldOneWhereTheNewIsOfNoUse() throws Exception {
         NodeTls osd = tls(OSD);
         X509Certificate first = shown(osd)[0];

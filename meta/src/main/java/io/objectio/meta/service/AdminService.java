@@ -63,6 +63,7 @@ final class AdminService implements AutoCloseable {
     private final GroupReport groupReport;
     private final LayoutAdmin layout;
     private final ScrubAdmin scrubAdmin;
+    private final EndingCertificates certificates;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("meta-admin-", 0).factory());
 
     AdminService(MetaServiceConfig config, MetaLog metaLog, FreshReads reads, FreshReads walks, StateCache cache, Heartbeats heartbeats,
@@ -82,6 +83,7 @@ final class AdminService implements AutoCloseable {
         this.reconciler = new Reconciler(reads, cache, metaLog, around.rpc());
         this.removalAdmin = new RemovalAdmin(config.removal(), metaLog, reads, heartbeats, orphans, reconciler, ticker);
         this.diskAdministration = new DiskAdministration(metaLog, reads, cache, desk, around.rpc(), around.scheduler(), this::disk);
+        this.certificates = new EndingCertificates(ticker);
         this.scrubAdmin = new ScrubAdmin(reads, cache, around.rpc());
         this.repairAdmin = new RepairAdmin(reads, cache, metaLog, desk, new ObjectNames(reads, cache, around.rpc()), this::noRepairManager);
         this.layout = new LayoutAdmin(metaLog, reads, cache, heartbeats, diskAdministration,
@@ -221,10 +223,12 @@ final class AdminService implements AutoCloseable {
                                 .toList(),
                         heartbeats.ledForATimeout(ticker.nanos()) && TopologyAdmin.gateways(reader).isEmpty(),
                         scrubAdmin.wrongBlobs(map, roll),
-                        orphans.alarm()));
+                        orphans.alarm(), certificates.all()));
     }
 
     RemovalAdmin removal() { return removalAdmin; }
+
+    EndingCertificates certificates() { return certificates; }
 
     private boolean noRepairManager() { return heartbeats.ledForATimeout(ticker.nanos()) && desk.workers() == 0; }
 

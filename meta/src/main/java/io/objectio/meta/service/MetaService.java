@@ -211,7 +211,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         }
         return switch (request) {
             case MetaRequest asked when Permissions.allowed(asked, peer.role()) ->
-                handle(asked).thenApply(answer -> withLeader(answer, peer));
+                answer(asked, peer).thenApply(answer -> withLeader(answer, peer));
             case AdminRequest asked when Permissions.allowed(asked, peer.role(), cache.account(peer.name())) ->
                 admin.handle(asked, peer).thenApply(Function.identity());
             case MetaRequest asked -> notAllowed(asked, peer);
@@ -244,12 +244,13 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                         + (peer.role() == RpcPeer.Role.CLIENT ? ": it takes the key of an account with policy admin" : "")));
     }
 
-    private CompletionStage<MetaResponse> handle(MetaRequest request) {
+    private CompletionStage<MetaResponse> answer(MetaRequest request, RpcPeer peer) {
         return switch (request) {
             case MetaRequest.Submit submit when submit.mutation() instanceof Mutation.RegisterOsd osd -> register(submit, osd);
             case MetaRequest.Submit submit -> submit(submit);
             case MetaRequest.RenewSession(var session) -> read(reader -> renew(reader, session));
             case MetaRequest.Heartbeat heartbeat -> heartbeat(heartbeat);
+            case MetaRequest.CertificateEnds(var at) -> read(_ -> admin.certificates().note(peer.name(), at));
             case MetaRequest.GetMap(var known, var waitMillis) -> held(known.map(epoch -> epoch.value()), waitMillis, mapWaiters,
                     reader -> mapUnless(known, reader), reader -> reader.mapEpoch().value());
             case MetaRequest.GetAccounts(var known, var waitMillis) -> held(Optional.of(known), waitMillis, accountWaiters, cache::accounts,

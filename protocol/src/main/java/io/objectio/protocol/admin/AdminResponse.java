@@ -14,6 +14,7 @@ import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.DiskPace;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
 import io.objectio.protocol.rpc.Message;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,12 +84,19 @@ public sealed interface AdminResponse extends Message {
      * @param noGateway  none has a session, and they have had the time to find this leader
      * @param wrongBlobs that a scrub found to be other than they were committed, on the disks that answered
      * @param orphans    why shards that nobody owns are not removed
+     * @param ending     the earliest first
      */
-    record Alarms(List<OsdId> silent, boolean noGateway, long wrongBlobs, Optional<String> orphans) {
-        public static final Alarms NONE = new Alarms(List.of(), false, 0, Optional.empty());
+    record Alarms(List<OsdId> silent, boolean noGateway, long wrongBlobs, Optional<String> orphans, List<EndingCertificate> ending) {
+        public static final Alarms NONE = new Alarms(List.of(), false, 0, Optional.empty(), List.of());
 
-        public Alarms { silent = List.copyOf(silent); }
+        public Alarms {
+            silent = List.copyOf(silent);
+            ending = List.copyOf(ending);
+        }
     }
+
+    /** That of a node which runs; it ends soon, or has ended. */
+    record EndingCertificate(String node, Instant at) {}
 
     /** One entry for each shard of each blob of a slice of the object, in order of blob, then index. next: empty at its end. */
     record ObjectVerified(String bucket, String key, long size, int k, int m, List<VerifiedShard> shards,

@@ -14,6 +14,8 @@ import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.rpc.Message;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,6 +78,11 @@ public sealed interface MetaRequest extends Message {
     /** An OSD is alive and its disks are so. Answer: HeartbeatSeen. */
     record Heartbeat(OsdId osd, List<DiskReport> disks) implements MetaRequest {
         public Heartbeat { disks = List.copyOf(disks); }
+    }
+
+    /** The caller's own certificate ends soon, or has ended. It says so every {@link #EVERY} for as long as that is true. Answer: Noted. */
+    record CertificateEnds(Instant at) implements MetaRequest {
+        public static final Duration EVERY = Duration.ofSeconds(10);
     }
 
     /** Condemned shards of a disk that are to be deleted. Answer: CondemnedAre. */

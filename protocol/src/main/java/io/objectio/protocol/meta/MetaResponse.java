@@ -32,6 +32,9 @@ public sealed interface MetaResponse extends Message {
 
     record SessionAlive(int leaseMillis) implements MetaResponse {}
 
+    /** The leader has it in its memory. */
+    record Noted() implements MetaResponse {}
+
     record BucketFound(Bucket bucket) implements MetaResponse {}
 
     record Bucket(BucketId id, String name, AccountId account, Instant created, String region) {}

@@ -21,6 +21,8 @@ import io.objectio.common.time.Ticker;
 import io.objectio.common.tls.NodeName;
 import io.objectio.common.tls.NodeTls;
 import io.objectio.common.tls.TlsFileException;
+import io.objectio.protocol.client.MetaChannel;
+import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcHandler;
 import io.objectio.protocol.rpc.RpcPeer;
@@ -40,6 +42,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -81,6 +84,9 @@ public final class NodeProcess {
             this.rpcTls = tls.isPresent() ? Optional.of(RpcTls.ofNode(tls.get())) : Optional.empty();
         } catch (ConfigException | IllegalArgumentException e) {
             throw new StartRefused(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        } catch (TlsFileException.NotValidNow e) {
+            // A host may boot with a wrong clock and set it a moment later: a supervisor is to try again.
+            throw new StartRefused(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         } catch (TlsFileException e) {
             throw new StartRefused(ExitCode.REFUSED, String.valueOf(e.getMessage()), e);
         }
@@ -116,7 +122,7 @@ public final class NodeProcess {
         NodeProcess node = new NodeProcess(config, role, name, eventLoops);
         boolean serves = false;
         try {
-            node.tls.ifPresent(node::watch);
+            node.tls.ifPresent(own -> node.watch(own, config.meta()));
             String where = assembly.start(node);
             serves = true;
             return new DaemonProcess.Service() {
@@ -168,8 +174,9 @@ public final class NodeProcess {
         }
     }
 
-    private void watch(NodeTls own) {
+    private void watch(NodeTls own, List<String> meta) {
         own.watch(scheduler);
+        scheduler.repeat(MetaRequest.CertificateEnds.EVERY, new CertificateNotice(own, new MetaChannel(rpc, meta), clock));
         metrics.gauge("objectio_node_certificate_expires_seconds", "When this node's certificate ends, in seconds since 1970.",
                 sample -> sample.is((double) own.expires().getEpochSecond()));
         metrics.counted("objectio_node_certificate_changes_total",

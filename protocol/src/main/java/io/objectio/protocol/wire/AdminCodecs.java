@@ -354,6 +354,7 @@ final class AdminCodecs {
         AdminResponse.Alarms alarms = status.alarms();
         out.list(alarms.silent(), Fields::putOsd).bool(alarms.noGateway()).i64(alarms.wrongBlobs()).optional(alarms.orphans(),
                 FieldWriter::text);
+        out.list(alarms.ending(), (each, ending) -> Fields.putInstant(each.text(ending.node()), ending.at()));
     }
 
     private static ClusterStatus getCluster(FieldReader in) {
@@ -372,7 +373,8 @@ final class AdminCodecs {
         boolean repairPaused = in.bool();
         return new ClusterStatus(cluster, osds, disks, meta, placementGroups, writableGroups, degradedGroups, buckets, objects, bytes,
                 missing, lost, repairPaused, in.optional(FieldReader::text), in.bool(), in.i32(), in.i64(), getFree(in, disks),
-                new AdminResponse.Alarms(in.list(Fields::getOsd), in.bool(), in.i64(), in.optional(FieldReader::text)));
+                new AdminResponse.Alarms(in.list(Fields::getOsd), in.bool(), in.i64(), in.optional(FieldReader::text),
+                        in.list(each -> new AdminResponse.EndingCertificate(each.text(), Fields.getInstant(each)))));
     }
 
     private static Map<DiskId, Long> getFree(FieldReader in, List<Disk> disks) {

@@ -64,6 +64,7 @@ final class MessageTypes {
     static final int LIST_REPAIR_BLOBS = 0x0320;
     static final int GET_REPAIR_BLOBS = 0x0321;
     static final int COMPARE_INVENTORY = 0x0367;
+    static final int CERTIFICATE_ENDS = 0x0368;
     static final int REPORT_FINDINGS = 0x0322;
 
     static final int INVITE = 0x0361;
@@ -76,6 +77,7 @@ final class MessageTypes {
     static final int META_FAILED = 0x0402;
     static final int LEADER_IS = 0x0469;
     static final int SESSION_ALIVE = 0x0403;
+    static final int NOTED = 0x046a;
     static final int BUCKET_FOUND = 0x0404;
     static final int BUCKET_PAGE = 0x0405;
     static final int OBJECT_FOUND = 0x0406;
@@ -148,7 +150,7 @@ final class MessageTypes {
     static final int OSDS_ARE = 0x0601;
     static final int DISKS_ARE = 0x0602;
     static final int META_STATUS = 0x060c;
-    static final int CLUSTER_STATUS = 0x0610;
+    static final int CLUSTER_STATUS = 0x0611;
     static final int OBJECT_VERIFIED = 0x060a;
     static final int VERIFIED_PAGE = 0x0606;
     static final int RECONCILED = 0x0609;

@@ -12,6 +12,7 @@ import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.Checksum;
 import io.objectio.protocol.meta.Extent;
 import io.objectio.protocol.meta.MetaError;
+import io.objectio.protocol.meta.MetaResponse.Noted;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.AccountsAre;
 import io.objectio.protocol.meta.MetaResponse.BlobRow;
@@ -55,6 +56,7 @@ final class MetaResponseCodec {
             case Failed _ -> MessageTypes.META_FAILED;
             case LeaderIs _ -> MessageTypes.LEADER_IS;
             case SessionAlive _ -> MessageTypes.SESSION_ALIVE;
+            case Noted _ -> MessageTypes.NOTED;
             case BucketFound _ -> MessageTypes.BUCKET_FOUND;
             case BucketPage _ -> MessageTypes.BUCKET_PAGE;
             case ObjectFound _ -> MessageTypes.OBJECT_FOUND;
@@ -104,7 +106,7 @@ final class MetaResponseCodec {
             case UploadPage(var uploads, var prefixes, var more) -> out.list(uploads, MetaResponseCodec::putUpload).texts(prefixes)
                     .bool(more);
             case MapIs(var map) -> ClusterCodec.putMap(out, map);
-            case MapUnchanged _ -> {
+            case MapUnchanged _,Noted _ -> {
             }
             case AccountsAre(var version, var accounts) -> out.i64(version).list(accounts, AccountCodec::put);
             case HeartbeatSeen(var known, var mapEpoch, var condemned, var peers) -> {
@@ -131,6 +133,7 @@ final class MetaResponseCodec {
             }
             case MessageTypes.LEADER_IS -> Optional.of(new LeaderIs(in.text()));
             case MessageTypes.SESSION_ALIVE -> Optional.of(new SessionAlive(in.i32()));
+            case MessageTypes.NOTED -> Optional.of(new Noted());
             case MessageTypes.BUCKET_FOUND -> Optional.of(new BucketFound(getBucket(in)));
             case MessageTypes.BUCKET_PAGE -> {
                 List<Bucket> buckets = in.list(MetaResponseCodec::getBucket);

@@ -1,0 +1,47 @@
+package io.objectio.meta;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.protocol.admin.AdminRequest;
+import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.admin.AdminResponse.EndingCertificate;
+import io.objectio.protocol.meta.MetaRequest;
+import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.rpc.Rpc;
+import io.objectio.protocol.rpc.RpcPeer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EndingCertificatesTest {
+    private static final Instant END = Instant.parse("2032-01-01T00:00:00Z");
+
+    @Test
+    void theStatusNamesNodesOfEveryRoleForAsLongAsTheySaySo(@TempDir Path directory) throws Exception {
+        try (NodeFixture nodes = new NodeFixture(); NodeFixture.Node meta = nodes.startAlone(directory)) {
+            tell(nodes, meta, RpcPeer.Role.OSD, "osd1", END.plusSeconds(1));
+            tell(nodes, meta, RpcPeer.Role.REPAIR, "repair1", END);
+            tell(nodes, meta, RpcPeer.Role.GATEWAY, "gateway1", END.plusSeconds(2));
+            tell(nodes, meta, RpcPeer.Role.META, "meta2", END.plusSeconds(2));
+            assertThat(ending(nodes, meta)).extracting(EndingCertificate::node).containsExactly("repair1", "osd1", "gateway1", "meta2");
+
+            nodes.nanosAhead.addAndGet(Duration.ofSeconds(31).toNanos());
+            tell(nodes, meta, RpcPeer.Role.OSD, "osd1", END);
+            assertThat(ending(nodes, meta)).containsExactly(new EndingCertificate("osd1", END));
+        }
+    }
+
+    private static void tell(NodeFixture nodes, NodeFixture.Node meta, RpcPeer.Role role, String name, Instant end) throws Exception {
+        try (Rpc node = nodes.rpc(role, name)) {
+            assertThat(node.call(meta.address(), new MetaRequest.CertificateEnds(end), Duration.ofSeconds(20)).get())
+                    .isEqualTo(new MetaResponse.Noted());
+        }
+    }
+
+    private static List<EndingCertificate> ending(NodeFixture nodes, NodeFixture.Node meta) throws Exception {
+        return ((AdminResponse.ClusterStatus) nodes.ask(meta.address(), new AdminRequest.GetClusterStatus())).alarms().ending();
+    }
+}
