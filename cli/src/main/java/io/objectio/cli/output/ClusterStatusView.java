@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** {@code cluster status}: one page that says whether all is well, and in numbers what is not. */
 public record ClusterStatusView(AdminResponse.ClusterStatus status) implements View {
+    private static final int ALIKE_SHOWN = 10;
+
     @Override
     public String schema() { return "cluster.status/v1"; }
 
@@ -54,17 +57,29 @@ public record ClusterStatusView(AdminResponse.ClusterStatus status) implements V
         lines.add("CLUSTER STATUS");
         lines.addAll(Printer.labelled(values));
         Problem.notes(status).forEach(note -> lines.add("Note:       " + note));
-        for (Problem problem : Problem.of(status)) {
-            lines.add("");
-            lines.add(problem.what());
-            lines.add("  Next: " + problem.next());
-        }
+        lines.addAll(problems(wide));
         if (wide) {
             lines.add("");
             lines.addAll(new OsdListView(status.osds(), status.disks()).table(true, colour));
             lines.add("");
             lines.addAll(new DiskStatusView(status.disks(), true, 0).table(true, colour));
         }
+        return lines;
+    }
+
+    /** Those with the same remedy stand together. */
+    private List<String> problems(boolean all) {
+        List<String> lines = new ArrayList<>();
+        Problem.of(status).stream().collect(Collectors.groupingBy(Problem::next, LinkedHashMap::new, Collectors.toList()))
+                .forEach((next, alike) -> {
+                    int shown = all ? alike.size() : Math.min(alike.size(), ALIKE_SHOWN);
+                    lines.add("");
+                    alike.stream().limit(shown).map(Problem::what).forEach(lines::add);
+                    if (shown < alike.size()) {
+                        lines.add("And " + Units.count(alike.size() - shown) + " more like these: -o wide has all.");
+                    }
+                    lines.add("  Next: " + next);
+                });
         return lines;
     }
 

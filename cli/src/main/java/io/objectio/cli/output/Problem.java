@@ -8,7 +8,6 @@ import io.objectio.protocol.admin.AdminResponse.ClusterStatus;
 import io.objectio.protocol.admin.AdminResponse.Disk;
 import io.objectio.protocol.admin.AdminResponse.Member;
 import io.objectio.protocol.admin.AdminResponse.Osd;
-import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.rpc.memory.MemoryNetwork;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,10 +24,6 @@ record Problem(boolean urgent, String what, String next) {
     private static final int SHARDS = 6;
     private static final int SHARDS_TO_WRITE = 5;
     private static final int NODES_NAMED = 10;
-    /** Of eight disks that are fuller, seven have no room for what one had. */
-    private static final int NEARLY_FULL_PERCENT = 85;
-    private static final String MAKE_ROOM = "delete objects, or add a disk: objectio-cli osd disk-init, osd disk-add;"
-            + " where others have room: cluster rebalance start";
 
     /** All that the status shows, the urgent ones first. */
     static List<Problem> of(ClusterStatus status) {
@@ -38,9 +33,10 @@ record Problem(boolean urgent, String what, String next) {
         metadata(status.meta(), isStandalone(status), problems);
         alarms(status, problems);
         status.osds().stream().filter(osd -> osd.state() == OsdState.DOWN).map(osd -> down(osd, status)).forEach(problems::add);
-        status.disks().stream().filter(disk -> isUp(status, disk)).flatMap(disk -> disk(disk, status).stream()).forEach(problems::add);
+        status.disks().stream().filter(disk -> isUp(status, disk)).flatMap(disk -> DiskProblems.of(disk, status).stream())
+                .forEach(problems::add);
         missing(status).ifPresent(problems::add);
-        nearlyFull(status).ifPresent(problems::add);
+        DiskProblems.nearlyFull(status).ifPresent(problems::add);
         if (status.exposed() > 0) {
             problems.add(new Problem(false,
                     "Too many shards of " + objects(status.exposed(), status)
@@ -124,11 +120,14 @@ record Problem(boolean urgent, String what, String next) {
             return Optional.empty();
         }
         boolean stopped = disks < SHARDS_TO_WRITE;
+        long full = status.disks().stream().filter(disk -> disk.state() == DiskState.FULL && isUp(status, disk)).count();
         return Optional.of(new Problem(stopped,
                 (stopped ? "Writes are refused: " : "Objects are written with five of their six shards: ")
                         + (disks == 1 ? "1 disk takes" : disks + " disks take")
                         + " shards, and an object has six on different disks, five at least.",
-                "bring disks back that are away, or add one: objectio-cli osd disk-init, osd disk-add"));
+                disks + full >= SHARDS
+                        ? DiskProblems.MAKE_ROOM
+                        : "bring disks back that are away, or add one: objectio-cli osd disk-init, osd disk-add"));
     }
 
     /** Its OSDs have no address outside its process. */
@@ -193,48 +192,6 @@ record Problem(boolean urgent, String what, String next) {
         return writable(status) < SHARDS ? "as far as there are disks to take them" : "by themselves";
     }
 
-    private static Optional<Problem> disk(Disk disk, ClusterStatus status) {
-        String which = "Disk " + disk.path() + " of " + disk.osd() + " is " + disk.state()
-                + (disk.errorText().isEmpty() ? "" : " (" + disk.errorText() + ")");
-        if (disk.errorText().equals(DiskReport.COMPARING)) {
-            return Optional.of(new Problem(false, which + ": the shards that it lacks are being counted.",
-                    "wait; that ends by itself: objectio-cli osd disk-status"));
-        }
-        if (disk.errorText().equals(DiskReport.OPENING)) {
-            return Optional.of(new Problem(false, which + ": its OSD is reading it, all of its log if the index was lost.",
-                    "wait; the OSD's log says how far it is. If that stays silent, look at dmesg"));
-        }
-        if (disk.errorText().equals(DiskReport.BY_TEST)) {
-            return Optional.of(new Problem(false, which + ".", "wait; it comes back by itself when the time of test fail-disk is over"));
-        }
-        if (disk.errorText().equals(DiskReport.READ_ONLY)) {
-            return Optional.of(new Problem(false, which + ": its OSD may not write there.",
-                    "look at its mount options, its owner and dmesg; if it stays so: docs/operations.md, Rescue a dying disk"));
-        }
-        if (status.lost() > 0 && (disk.state() == DiskState.FAILED || disk.state() == DiskState.AWAY)) {
-            return Optional.of(new Problem(false, which + ".",
-                    (disk.state() == DiskState.AWAY ? "mount it again" : "leave it in, repair reads what it still gives")
-                            + "; keep it while objects have too few shards, as it may have one that they need"));
-        }
-        return switch (disk.state()) {
-            case HEALTHY, DRAINING -> Optional.empty();
-            case SUSPECT -> Optional.of(new Problem(false, which + ": it is used and watched.", disk.errorText().equals(DiskReport.SLOW)
-                    ? "objectio-cli osd disk-status -o wide has its times; if it lasts, replace it: objectio-cli osd disk-fail "
-                            + disk.osd() + " "
-                            + disk.path()
-                    : "look at its kernel messages: dmesg"));
-            case FULL -> Optional.of(new Problem(false, which + ": it takes no new shards.", disk.errorText().equals(DiskReport.NO_INODES)
-                    ? "see df -i; delete large objects, or give it a file system with more: docs/operations.md, File systems"
-                    : MAKE_ROOM));
-            case AWAY -> Optional.of(new Problem(false, which + ".", "mount it again, and it comes back by itself; or replace it:"
-                    + " objectio-cli osd disk-fail " + disk.osd() + " " + disk.path()));
-            case FAILED -> Optional.of(new Problem(false, which + ".",
-                    "replace it: a new disk at " + disk.path() + ", then objectio-cli osd"
-                            + " disk-init and disk-add " + disk.osd() + " " + disk.path() + "; or osd remove " + disk.osd() + " "
-                            + disk.path()));
-        };
-    }
-
     private static Optional<Problem> missing(ClusterStatus status) {
         long lacking = status.missing().stream().skip(1).mapToLong(Long::longValue).sum();
         return lacking == 0
@@ -243,24 +200,6 @@ record Problem(boolean urgent, String what, String next) {
                         "Shards of " + objects(lacking, status) + " are missing; " + (status.lost() > 0 ? "these" : "everything")
                                 + " can be read.",
                         "they are rebuilt " + whenRepaired(status) + ": objectio-cli repair status --watch"));
-    }
-
-    /** Not where a small store lies on a disk that others have filled, and could double. */
-    private static Optional<Problem> nearlyFull(ClusterStatus status) {
-        record Room(Disk disk, long free, long percent) {}
-        // Of all disks, as they may be directories of one file system.
-        long stored = status.disks().stream().mapToLong(disk -> disk.usedBytes().orElse(0L)).sum();
-        List<Room> little = status.disks().stream().filter(disk -> disk.state().writable() && status.freeBytes().containsKey(disk.id()))
-                .map(disk -> {
-                    long free = status.freeBytes().getOrDefault(disk.id(), 0L);
-                    return new Room(disk, free,
-                            disk.capacityBytes().filter(all -> all > 0).map(all -> (all - free) * 100 / all).orElse(0L));
-                }).filter(room -> room.percent() >= NEARLY_FULL_PERCENT && room.free() < stored).toList();
-        return little.stream().max(Comparator.comparingLong(Room::percent)).map(least -> new Problem(false,
-                "Space runs out on " + Units.counted(little.size(), "disk") + ": " + least.disk().path() + " of " + least.disk().osd()
-                        + " is " + least.percent() + "% full, " + Units.bytes(least.free())
-                        + " are free. The shards of a lost disk may find no room.",
-                MAKE_ROOM));
     }
 
     /** What is no problem, and worth a line. */

@@ -12,6 +12,7 @@ import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.Disk;
+import io.objectio.protocol.meta.DiskPace;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,6 +200,21 @@ class ClusterStatusTest {
         assertThat(statusWithADisk(1, 100)).isZero();
         assertThat(statusWithADisk(800, 150)).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "Space runs out on 1 disk: /d1 of osd1 is 85% full, 150.0GB are free.");
+    }
+
+    @Test
+    void aFullStoreIsToldOnceHowToMakeRoomAndNotToBringDisksBack() {
+        List<AdminResponse.Disk> full = IntStream.range(0, 60)
+                .mapToObj(i -> new AdminResponse.Disk(new DiskId(1, i), new OsdId("osd1"), "/d" + i,
+                        DiskState.FULL, Optional.of(GB), Optional.of(GB), Optional.of(1L), 0, "full", DiskPace.UNKNOWN))
+                .toList();
+
+        assertThat(status(cluster(allUp(), full, true, List.of(0L, 0L, 0L), 0))).isEqualTo(8);
+        assertThat(console.out).contains("Writes are refused", "Disk /d8 of osd1 is FULL", "And 51 more like these", "gc status")
+                .containsOnlyOnce("Next:").doesNotContain("bring disks back", "/d59");
+
+        console.ask("cluster", "status", "-o", "wide");
+        assertThat(console.out).contains("Disk /d59 of osd1 is FULL").doesNotContain("more like these");
     }
 
     @Test
