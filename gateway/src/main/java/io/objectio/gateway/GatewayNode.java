@@ -24,6 +24,7 @@ import io.objectio.gateway.s3.Readiness;
 import io.objectio.gateway.stripe.StripeMemory;
 import io.objectio.gateway.write.StripedObjectWriter;
 import io.objectio.gateway.write.WriteLimits;
+import io.objectio.protocol.client.OsdReach;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.rpc.Rpc;
 import java.io.IOException;
@@ -47,18 +48,20 @@ public final class GatewayNode implements AutoCloseable {
     private final GatewayServer server;
     private final FindingReporter findings;
     private final SparseBlobs sparse;
-    private final Scheduler.Cancellable stalledClients;
+    private final OsdReach reach;
+    private final List<Scheduler.Cancellable> timers;
     private final Optional<TlsCertificates> tls;
     private final Ticker ticker;
 
     private GatewayNode(SessionMetaClient meta, StripedObjectWriter writer, GatewayServer server, FindingReporter findings,
-            SparseBlobs sparse, Scheduler.Cancellable stalledClients, Optional<TlsCertificates> tls, Ticker ticker) {
+            SparseBlobs sparse, OsdReach reach, List<Scheduler.Cancellable> timers, Optional<TlsCertificates> tls, Ticker ticker) {
         this.meta = meta;
         this.writer = writer;
         this.server = server;
         this.findings = findings;
         this.sparse = sparse;
-        this.stalledClients = stalledClients;
+        this.reach = reach;
+        this.timers = timers;
         this.tls = tls;
         this.ticker = ticker;
     }
@@ -74,6 +77,7 @@ public final class GatewayNode implements AutoCloseable {
         Optional<TlsCertificates> tls = certificates(config, clock);
         SessionMetaClient meta = new SessionMetaClient(rpc, metaAddresses, node, ticker);
         OsdClient osds = new OsdClient(rpc, meta::map, ticker);
+        OsdReach reach = OsdReach.ofGateway(rpc, meta::map, metaAddresses);
         LoggedFindings findings = new LoggedFindings();
         FindingReporter reporter = new FindingReporter(findings, meta, scheduler);
         GatewayMetrics gatewayMetrics = new GatewayMetrics(metrics, findings);
@@ -82,7 +86,8 @@ public final class GatewayNode implements AutoCloseable {
                 scheduler, random);
         ShardedObjectReader reader = new ShardedObjectReader(meta, osds, codecs, new BufferRegion(config.reads().totalBytes()), reporter,
                 config.reads(), ticker, scheduler);
-        GatewayServer server = new GatewayServer(config, tls, meta, writer, reader, () -> readiness(meta), gatewayMetrics, clock, ticker,
+        GatewayServer server = new GatewayServer(config, tls, meta, writer, reader, () -> readiness(meta, reach), gatewayMetrics, clock,
+                ticker,
                 random);
         Scheduler.Cancellable stalledClients = scheduler.repeat(Duration.ofSeconds(1), () -> {
             if (reader.lacksMemory()) {
@@ -90,7 +95,8 @@ public final class GatewayNode implements AutoCloseable {
             }
         });
         GatewayNode gateway = new GatewayNode(meta, writer, server, reporter,
-                new SparseBlobs(meta, reader, writer, ticker, scheduler, random), stalledClients, tls, ticker);
+                new SparseBlobs(meta, reader, writer, ticker, scheduler, random), reach,
+                List.of(stalledClients, scheduler.repeat(MetaRequest.Notice.EVERY, reach::round)), tls, ticker);
         try {
             meta.start();
             server.start();
@@ -119,7 +125,7 @@ public final class GatewayNode implements AutoCloseable {
 
     /** What keeps this gateway from serving now; empty when nothing does. */
     public List<String> obstacles() {
-        return readiness(meta).reasons();
+        return readiness(meta, reach).reasons();
     }
 
     /** Waits until nothing keeps this gateway from serving; false if that was not so in time. */
@@ -145,7 +151,7 @@ public final class GatewayNode implements AutoCloseable {
     @Override
     public void close() {
         tls.ifPresent(TlsCertificates::close);
-        stalledClients.cancel();
+        timers.forEach(Scheduler.Cancellable::cancel);
         server.close();
         sparse.close();
         writer.close();
@@ -153,13 +159,16 @@ public final class GatewayNode implements AutoCloseable {
         meta.close();
     }
 
-    private static Readiness readiness(SessionMetaClient meta) {
+    private static Readiness readiness(SessionMetaClient meta, OsdReach reach) {
         List<String> reasons = new ArrayList<>();
         if (!meta.inTouch()) {
             reasons.add("meta-unreachable");
         }
         if (meta.map().pgs().isEmpty()) {
             reasons.add("no-placement-groups");
+        }
+        if (reach.mostAreCutOff()) {
+            reasons.add("osds-unreachable");
         }
         return new Readiness(reasons.isEmpty(), reasons);
     }

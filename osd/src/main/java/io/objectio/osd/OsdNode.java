@@ -1,6 +1,7 @@
 package io.objectio.osd;
 
 import io.objectio.codec.ErasureCodec;
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
@@ -144,6 +145,9 @@ public final class OsdNode implements AutoCloseable {
                 new MetaReporter.Self(settings.osd(), settings.address(), settings.domain(), settings.metaAddresses()), rpc, disks, fence,
                 settings.timings(), healing.slow(), disks::compared, ticker, scheduler);
     }
+
+    /** The newest that it has heard of. */
+    Optional<ClusterMap> map() { return fence.map(); }
 
     private int generation() { return reporter.generation(); }
 

@@ -2,6 +2,7 @@ package io.objectio.cli.output;
 
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdState;
+import io.objectio.protocol.admin.AdminResponse.CutOff;
 import io.objectio.protocol.admin.AdminResponse.EndingCertificate;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.ClusterStatus;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Something that is not as it should be, in words and numbers, and what to do about it.
@@ -76,16 +78,31 @@ record Problem(boolean urgent, String what, String next) {
                         + "), and whether others can call that address")));
         alarms.orphans().ifPresent(why -> problems
                 .add(new Problem(false, "Shards that nobody owns keep their space: " + why + ".", "objectio-cli gc status")));
+        alarms.cutOff().forEach(cut -> problems.add(cutOff(cut, status)));
         if (!alarms.ending().isEmpty()) {
             problems.add(certificates(alarms.ending()));
         }
     }
 
+    private static Problem cutOff(CutOff cut, ClusterStatus status) {
+        boolean gateway = status.osds().stream().noneMatch(osd -> osd.id().name().equals(cut.node()));
+        boolean stopped = gateway && takingShards(status).filter(disk -> !cut.osds().contains(disk.osd())).count() < SHARDS_TO_WRITE;
+        String effect = stopped
+                ? "its clients cannot write, and may not read"
+                : gateway ? "its clients do without those disks" : "it cannot rebuild from their shards";
+        return new Problem(stopped, cut.node() + " cannot call " + names(cut.osds()) + ", which the metadata leader can: " + effect + ".",
+                "look at firewall, routes and names between the caller's host and the addresses in objectio-cli osd list; its log has the cause");
+    }
+
+    private static String names(List<?> nodes) {
+        return nodes.stream().limit(NODES_NAMED).map(String::valueOf).collect(Collectors.joining(", "))
+                + (nodes.size() > NODES_NAMED ? " and " + (nodes.size() - NODES_NAMED) + " more" : "");
+    }
+
     private static Problem certificates(List<EndingCertificate> ending) {
-        String nodes = ending.stream().limit(NODES_NAMED).map(EndingCertificate::node).collect(Collectors.joining(", "));
         return new Problem(false,
-                "Certificates end, the first at " + ending.getFirst().at() + ", and their nodes can then make no connection: " + nodes
-                        + (ending.size() > NODES_NAMED ? " and " + (ending.size() - NODES_NAMED) + " more." : "."),
+                "Certificates end, the first at " + ending.getFirst().at() + ", and their nodes can then make no connection: "
+                        + names(ending.stream().map(EndingCertificate::node).toList()) + ".",
                 "objectio-cli cluster init as at first, then copy each NODE.pem to its host: docs/operations.md, Certificates");
     }
 
@@ -109,9 +126,11 @@ record Problem(boolean urgent, String what, String next) {
                         "bring disks and OSDs back that are away, before anything else; which objects: objectio-cli repair lost"));
     }
 
-    private static long writable(ClusterStatus status) {
+    private static long writable(ClusterStatus status) { return takingShards(status).count(); }
+
+    private static Stream<Disk> takingShards(ClusterStatus status) {
         return status.disks().stream()
-                .filter(disk -> disk.state().writable() && isUp(status, disk) && !status.alarms().silent().contains(disk.osd())).count();
+                .filter(disk -> disk.state().writable() && isUp(status, disk) && !status.alarms().silent().contains(disk.osd()));
     }
 
     private static Optional<Problem> writes(ClusterStatus status) {

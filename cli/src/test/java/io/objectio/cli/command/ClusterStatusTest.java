@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -234,13 +235,29 @@ class ClusterStatusTest {
 
     @Test
     void isNotGreenWhereAnotherCommandWouldWarn() {
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(), true, 0, Optional.empty(), List.of()))).isEqualTo(8);
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(), true, 0, Optional.empty(), List.of(), List.of()))).isEqualTo(8);
         assertThat(console.out).contains("RED", "No gateway");
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 2, Optional.empty(), List.of()))).isEqualTo(9);
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 2, Optional.empty(), List.of(), List.of()))).isEqualTo(9);
         assertThat(console.out).contains("RED", "A scrub has found 2 blobs");
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd2")), false, 0, Optional.of("too many"), List.of())))
+        assertThat(
+                statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd2")), false, 0, Optional.of("too many"), List.of(), List.of())))
                 .isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "osd2 has fallen silent", "keep their space: too many.");
+    }
+
+    private int statusWhereCutOff(String node, String... osds) {
+        return statusWith(new AdminResponse.Alarms(List.of(), false, 0, Optional.empty(), List.of(),
+                List.of(new AdminResponse.CutOff(node, Stream.of(osds).map(OsdId::new).toList()))));
+    }
+
+    @Test
+    void aNodeBehindAFirewallIsNotWell() {
+        assertThat(statusWhereCutOff("gateway2", "osd3")).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "gateway2 cannot call osd3,", "firewall");
+        assertThat(statusWhereCutOff("gateway2", "osd3", "osd4")).isEqualTo(8);
+        assertThat(console.out).contains("RED", "gateway2 cannot call osd3, osd4,", "its clients cannot write");
+        assertThat(statusWhereCutOff("osd1", "osd3", "osd4")).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "osd1 cannot call osd3, osd4,", "cannot rebuild");
     }
 
     @Test
@@ -249,7 +266,7 @@ class ClusterStatusTest {
                 .mapToObj(i -> new AdminResponse.EndingCertificate("osd" + i, Instant.parse("2032-01-02T03:04:05Z").plusSeconds(i)))
                 .toList();
 
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 0, Optional.empty(), ending))).isEqualTo(8);
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 0, Optional.empty(), ending, List.of()))).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "the first at 2032-01-02T03:04:06Z", ": osd1, osd2,", "osd10 and 2 more.",
                 "cluster init");
     }
@@ -257,7 +274,8 @@ class ClusterStatusTest {
     @Test
     void disksOfOsdsThatCannotBeCalledTakeNoShards() {
         assertThat(
-                statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd1"), new OsdId("osd2")), false, 0, Optional.empty(), List.of())))
+                statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd1"), new OsdId("osd2")), false, 0, Optional.empty(), List.of(),
+                        List.of())))
                 .isEqualTo(8);
         assertThat(console.out).contains("RED", "Writes are refused: 4 disks take shards");
     }

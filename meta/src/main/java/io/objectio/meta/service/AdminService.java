@@ -37,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,7 @@ final class AdminService implements AutoCloseable {
     private final GroupReport groupReport;
     private final LayoutAdmin layout;
     private final ScrubAdmin scrubAdmin;
-    private final EndingCertificates certificates;
+    private final Notices notices;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("meta-admin-", 0).factory());
 
     AdminService(MetaServiceConfig config, MetaLog metaLog, FreshReads reads, FreshReads walks, StateCache cache, Heartbeats heartbeats,
@@ -83,7 +84,7 @@ final class AdminService implements AutoCloseable {
         this.reconciler = new Reconciler(reads, cache, metaLog, around.rpc());
         this.removalAdmin = new RemovalAdmin(config.removal(), metaLog, reads, heartbeats, orphans, reconciler, ticker);
         this.diskAdministration = new DiskAdministration(metaLog, reads, cache, desk, around.rpc(), around.scheduler(), this::disk);
-        this.certificates = new EndingCertificates(ticker);
+        this.notices = new Notices(ticker);
         this.scrubAdmin = new ScrubAdmin(reads, cache, around.rpc());
         this.repairAdmin = new RepairAdmin(reads, cache, metaLog, desk, new ObjectNames(reads, cache, around.rpc()), this::noRepairManager);
         this.layout = new LayoutAdmin(metaLog, reads, cache, heartbeats, diskAdministration,
@@ -217,18 +218,20 @@ final class AdminService implements AutoCloseable {
                 RebalancePlanner.crowdedGroups(map, reader.slotBytes(map)), reader.spread(map).exposedObjects(),
                 heartbeats.reportsNow(ticker.nanos()).stream().filter(DiskReport::knowsItsSpace)
                         .collect(Collectors.toMap(DiskReport::disk, DiskReport::freeBytes, Math::min)),
-                new AdminResponse.Alarms(
-                        Stream.concat(heartbeats.overdue(map.osds(), ticker.nanos()).stream(), roll.silent().stream())
-                                .filter(osd -> map.osd(osd).filter(row -> row.state() == OsdState.UP).isPresent()).distinct().sorted()
-                                .toList(),
-                        heartbeats.ledForATimeout(ticker.nanos()) && TopologyAdmin.gateways(reader).isEmpty(),
-                        scrubAdmin.wrongBlobs(map, roll),
-                        orphans.alarm(), certificates.all()));
+                alarms(reader, map, roll));
+    }
+
+    private AdminResponse.Alarms alarms(MetaReader reader, ClusterMap map, RollCall roll) {
+        Predicate<OsdId> up = osd -> map.osd(osd).filter(row -> row.state() == OsdState.UP).isPresent();
+        List<OsdId> silent = Stream.concat(heartbeats.overdue(map.osds(), ticker.nanos()).stream(), roll.silent().stream()).filter(up)
+                .distinct().sorted().toList();
+        return new AdminResponse.Alarms(silent, heartbeats.ledForATimeout(ticker.nanos()) && TopologyAdmin.gateways(reader).isEmpty(),
+                scrubAdmin.wrongBlobs(map, roll), orphans.alarm(), notices.ending(), notices.cutOff(up.and(osd -> !silent.contains(osd))));
     }
 
     RemovalAdmin removal() { return removalAdmin; }
 
-    EndingCertificates certificates() { return certificates; }
+    Notices notices() { return notices; }
 
     private boolean noRepairManager() { return heartbeats.ledForATimeout(ticker.nanos()) && desk.workers() == 0; }
 

@@ -250,7 +250,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
             case MetaRequest.Submit submit -> submit(submit);
             case MetaRequest.RenewSession(var session) -> read(reader -> renew(reader, session));
             case MetaRequest.Heartbeat heartbeat -> heartbeat(heartbeat);
-            case MetaRequest.CertificateEnds(var at) -> read(_ -> admin.certificates().note(peer.name(), at));
+            case MetaRequest.Notice notice -> read(_ -> admin.notices().take(peer.name(), notice));
             case MetaRequest.GetMap(var known, var waitMillis) -> held(known.map(epoch -> epoch.value()), waitMillis, mapWaiters,
                     reader -> mapUnless(known, reader), reader -> reader.mapEpoch().value());
             case MetaRequest.GetAccounts(var known, var waitMillis) -> held(Optional.of(known), waitMillis, accountWaiters, cache::accounts,

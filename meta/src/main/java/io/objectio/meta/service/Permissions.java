@@ -27,7 +27,7 @@ final class Permissions {
                 case MetaRequest.Submit submit -> ofOsd(submit.mutation());
                 case MetaRequest.RenewSession _,MetaRequest.GetBucket _,MetaRequest.ListBuckets _,MetaRequest.Lookup _,MetaRequest.GetExtents _,MetaRequest.GetParts _,MetaRequest.ListObjects _,MetaRequest.GetUpload _,MetaRequest.ListParts _,MetaRequest.ListUploads _,MetaRequest.GetAccounts _,MetaRequest.ListSparse _ ->
                     false;
-                case MetaRequest.ReportFindings _,MetaRequest.CertificateEnds _ -> true;
+                case MetaRequest.ReportFindings _,MetaRequest.Notice _ -> true;
                 case MetaRequest.LeaseRepair _,MetaRequest.ListRepairBlobs _,MetaRequest.OfGroup _ -> false;
             };
             // How far its log goes: what an operator has to compare when all are lost and no account can be looked up.

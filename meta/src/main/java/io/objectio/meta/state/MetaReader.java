@@ -55,7 +55,7 @@ public final class MetaReader implements AutoCloseable {
      * The answer to a request that only reads: GetBucket, ListBuckets, Lookup, GetExtents, GetParts, ListObjects, GetUpload, ListParts, ListUploads,
      * GetMap, GetAccounts (both without waiting), GetCondemned, CompareInventory, ListRepairBlobs, GetRepairBlobs.
      *
-     * @throws IllegalArgumentException for ListSparse, RenewSession, Heartbeat, CertificateEnds, Submit, LeaseRepair and ReportFindings, which are the service's
+     * @throws IllegalArgumentException for ListSparse, RenewSession, Heartbeat, notices, Submit, LeaseRepair and ReportFindings, which are the service's
      */
     public MetaResponse answer(MetaRequest request) {
         return switch (request) {
@@ -77,7 +77,7 @@ public final class MetaReader implements AutoCloseable {
             case MetaRequest.ListRepairBlobs(var pg, var after, var gone, var limit) ->
                 repairBlobs(pg, new RepairCatalog(view).page(pg, after, gone, limit));
             case MetaRequest.GetRepairBlobs(var pg, var blobs) -> repairBlobs(pg, new RepairCatalog(view).named(pg, blobs));
-            case MetaRequest.ListSparse _,MetaRequest.Submit _,MetaRequest.RenewSession _,MetaRequest.Heartbeat _,MetaRequest.CertificateEnds _,MetaRequest.LeaseRepair _,MetaRequest.ReportFindings _,MetaRequest.OfGroup _ ->
+            case MetaRequest.ListSparse _,MetaRequest.Submit _,MetaRequest.RenewSession _,MetaRequest.Heartbeat _,MetaRequest.Notice _,MetaRequest.LeaseRepair _,MetaRequest.ReportFindings _,MetaRequest.OfGroup _ ->
                 throw new IllegalArgumentException(request.getClass().getSimpleName() + " is not answered from the state alone");
         };
     }

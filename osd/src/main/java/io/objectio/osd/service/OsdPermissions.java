@@ -10,8 +10,9 @@ final class OsdPermissions {
     static boolean allowed(OsdRequest request, RpcPeer.Role role) {
         return switch (role) {
             case META -> true;
-            case GATEWAY -> ofOneShard(request);
-            case OSD -> ofOneShard(request) || request instanceof OsdRequest.ReadShards || request instanceof OsdRequest.VerifyShards;
+            case GATEWAY -> ofOneShard(request) || request instanceof OsdRequest.Glance;
+            case OSD -> ofOneShard(request) || request instanceof OsdRequest.ReadShards || request instanceof OsdRequest.VerifyShards
+                    || request instanceof OsdRequest.Glance;
             case REPAIR -> request instanceof OsdRequest.RebuildShards || request instanceof OsdRequest.VerifyShards;
             case CLIENT -> false;
         };

@@ -85,18 +85,26 @@ public sealed interface AdminResponse extends Message {
      * @param wrongBlobs that a scrub found to be other than they were committed, on the disks that answered
      * @param orphans    why shards that nobody owns are not removed
      * @param ending     the earliest first
+     * @param cutOff     by their names
      */
-    record Alarms(List<OsdId> silent, boolean noGateway, long wrongBlobs, Optional<String> orphans, List<EndingCertificate> ending) {
-        public static final Alarms NONE = new Alarms(List.of(), false, 0, Optional.empty(), List.of());
+    record Alarms(List<OsdId> silent, boolean noGateway, long wrongBlobs, Optional<String> orphans, List<EndingCertificate> ending,
+            List<CutOff> cutOff) {
+        public static final Alarms NONE = new Alarms(List.of(), false, 0, Optional.empty(), List.of(), List.of());
 
         public Alarms {
             silent = List.copyOf(silent);
             ending = List.copyOf(ending);
+            cutOff = List.copyOf(cutOff);
         }
     }
 
     /** That of a node which runs; it ends soon, or has ended. */
     record EndingCertificate(String node, Instant at) {}
+
+    /** A gateway or an OSD cannot call these OSDs, which the leader can; at least one. */
+    record CutOff(String node, List<OsdId> osds) {
+        public CutOff { osds = List.copyOf(osds); }
+    }
 
     /** One entry for each shard of each blob of a slice of the object, in order of blob, then index. next: empty at its end. */
     record ObjectVerified(String bucket, String key, long size, int k, int m, List<VerifiedShard> shards,

@@ -80,9 +80,17 @@ public sealed interface MetaRequest extends Message {
         public Heartbeat { disks = List.copyOf(disks); }
     }
 
-    /** The caller's own certificate ends soon, or has ended. It says so every {@link #EVERY} for as long as that is true. Answer: Noted. */
-    record CertificateEnds(Instant at) implements MetaRequest {
-        public static final Duration EVERY = Duration.ofSeconds(10);
+    /** What only the caller knows, for {@code cluster status}. It says so every {@link #EVERY} for as long as it is true. Answer: Noted. */
+    sealed interface Notice extends MetaRequest {
+        Duration EVERY = Duration.ofSeconds(5);
+    }
+
+    /** The caller's own certificate ends soon, or has ended. */
+    record CertificateEnds(Instant at) implements Notice {}
+
+    /** These OSDs are UP and do not answer the caller, a gateway or an OSD. Empty, once: all do again. */
+    record CannotCall(List<OsdId> osds) implements Notice {
+        public CannotCall { osds = List.copyOf(osds); }
     }
 
     /** Condemned shards of a disk that are to be deleted. Answer: CondemnedAre. */

@@ -43,6 +43,6 @@ final class CertificateNotice implements Runnable {
                     + " make new ones with 'objectio-cli cluster init'", end);
         }
         // The channel logs a failure, and the next run asks again.
-        var _ = meta.ask(new MetaRequest.CertificateEnds(end), MetaResponse.Noted.class, MetaRequest.CertificateEnds.EVERY);
+        var _ = meta.ask(new MetaRequest.CertificateEnds(end), MetaResponse.Noted.class, MetaRequest.Notice.EVERY);
     }
 }

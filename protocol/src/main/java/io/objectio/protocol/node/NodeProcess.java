@@ -176,7 +176,7 @@ public final class NodeProcess {
 
     private void watch(NodeTls own, List<String> meta) {
         own.watch(scheduler);
-        scheduler.repeat(MetaRequest.CertificateEnds.EVERY, new CertificateNotice(own, new MetaChannel(rpc, meta), clock));
+        scheduler.repeat(MetaRequest.Notice.EVERY, new CertificateNotice(own, new MetaChannel(rpc, meta), clock));
         metrics.gauge("objectio_node_certificate_expires_seconds", "When this node's certificate ends, in seconds since 1970.",
                 sample -> sample.is((double) own.expires().getEpochSecond()));
         metrics.counted("objectio_node_certificate_changes_total",

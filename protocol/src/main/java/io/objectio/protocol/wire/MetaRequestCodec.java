@@ -10,6 +10,7 @@ import io.objectio.common.id.ObjectKey;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
+import io.objectio.protocol.meta.MetaRequest.CannotCall;
 import io.objectio.protocol.meta.MetaRequest.CertificateEnds;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaRequest.ByteRange;
@@ -41,6 +42,7 @@ final class MetaRequestCodec {
             case Submit _ -> MessageTypes.SUBMIT;
             case RenewSession _ -> MessageTypes.RENEW_SESSION;
             case CertificateEnds _ -> MessageTypes.CERTIFICATE_ENDS;
+            case CannotCall _ -> MessageTypes.CANNOT_CALL;
             case GetBucket _ -> MessageTypes.GET_BUCKET;
             case ListBuckets _ -> MessageTypes.LIST_BUCKETS;
             case Lookup _ -> MessageTypes.LOOKUP;
@@ -70,6 +72,7 @@ final class MetaRequestCodec {
             }
             case RenewSession(var session) -> Fields.putSession(out, session);
             case CertificateEnds(var at) -> Fields.putInstant(out, at);
+            case CannotCall(var osds) -> out.list(osds, Fields::putOsd);
             case GetBucket(var name) -> out.text(name);
             case ListBuckets(var account, var after, var limit) -> out.optional(account, Fields::putAccount)
                     .optional(after, FieldWriter::text).i32(limit);
@@ -131,6 +134,7 @@ final class MetaRequestCodec {
             }
             case MessageTypes.RENEW_SESSION -> Optional.of(new RenewSession(Fields.getSession(in)));
             case MessageTypes.CERTIFICATE_ENDS -> Optional.of(new CertificateEnds(Fields.getInstant(in)));
+            case MessageTypes.CANNOT_CALL -> Optional.of(new CannotCall(in.list(Fields::getOsd)));
             case MessageTypes.GET_BUCKET -> Optional.of(new GetBucket(in.text()));
             case MessageTypes.LIST_BUCKETS -> {
                 Optional<AccountId> account = in.optional(Fields::getAccount);

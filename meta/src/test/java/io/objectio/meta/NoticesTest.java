@@ -2,11 +2,14 @@ package io.objectio.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.cluster.FailureDomain;
+import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.EndingCertificate;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcPeer;
 import java.nio.file.Path;
@@ -16,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class EndingCertificatesTest {
+class NoticesTest {
     private static final Instant END = Instant.parse("2032-01-01T00:00:00Z");
 
     @Test
@@ -28,10 +31,29 @@ class EndingCertificatesTest {
             tell(nodes, meta, RpcPeer.Role.META, "meta2", END.plusSeconds(2));
             assertThat(ending(nodes, meta)).extracting(EndingCertificate::node).containsExactly("repair1", "osd1", "gateway1", "meta2");
 
-            nodes.nanosAhead.addAndGet(Duration.ofSeconds(31).toNanos());
+            nodes.nanosAhead.addAndGet(Duration.ofSeconds(16).toNanos());
             tell(nodes, meta, RpcPeer.Role.OSD, "osd1", END);
             assertThat(ending(nodes, meta)).containsExactly(new EndingCertificate("osd1", END));
         }
+    }
+
+    @Test
+    void aGatewayIsNamedForTheOsdsThatAnswerTheLeaderUntilItTakesThatBack(@TempDir Path directory) throws Exception {
+        try (RepairFixture store = new RepairFixture(directory)) {
+            OsdId answering = new OsdId("osd1");
+            OsdId silent = new OsdId("osd2");
+            store.submit(new Mutation.RegisterOsd(silent, "local:mistyped", FailureDomain.ofHost("i"), List.of()));
+
+            store.ask(new MetaRequest.CannotCall(List.of(answering, silent, new OsdId("removed"))));
+            assertThat(cutOff(store)).containsExactly(new AdminResponse.CutOff("gateway1", List.of(answering)));
+
+            store.ask(new MetaRequest.CannotCall(List.of()));
+            assertThat(cutOff(store)).isEmpty();
+        }
+    }
+
+    private static List<AdminResponse.CutOff> cutOff(RepairFixture store) throws Exception {
+        return ((AdminResponse.ClusterStatus) store.ask(new AdminRequest.GetClusterStatus())).alarms().cutOff();
     }
 
     private static void tell(NodeFixture nodes, NodeFixture.Node meta, RpcPeer.Role role, String name, Instant end) throws Exception {
