@@ -6,7 +6,7 @@ import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
-import io.objectio.protocol.admin.AdminResponse.EndingCertificate;
+import io.objectio.protocol.admin.AdminResponse.Noticed;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
@@ -25,15 +25,15 @@ class NoticesTest {
     @Test
     void theStatusNamesNodesOfEveryRoleForAsLongAsTheySaySo(@TempDir Path directory) throws Exception {
         try (NodeFixture nodes = new NodeFixture(); NodeFixture.Node meta = nodes.startAlone(directory)) {
-            tell(nodes, meta, RpcPeer.Role.OSD, "osd1", END.plusSeconds(1));
+            tell(nodes, meta, RpcPeer.Role.OSD, "osd1", END);
             tell(nodes, meta, RpcPeer.Role.REPAIR, "repair1", END);
-            tell(nodes, meta, RpcPeer.Role.GATEWAY, "gateway1", END.plusSeconds(2));
-            tell(nodes, meta, RpcPeer.Role.META, "meta2", END.plusSeconds(2));
-            assertThat(ending(nodes, meta)).extracting(EndingCertificate::node).containsExactly("repair1", "osd1", "gateway1", "meta2");
+            tell(nodes, meta, RpcPeer.Role.GATEWAY, "gateway1", END);
+            tell(nodes, meta, RpcPeer.Role.META, "meta2", END);
+            assertThat(ending(nodes, meta)).extracting(Noticed::node).containsExactly("gateway1", "meta2", "osd1", "repair1");
 
             nodes.nanosAhead.addAndGet(Duration.ofSeconds(16).toNanos());
             tell(nodes, meta, RpcPeer.Role.OSD, "osd1", END);
-            assertThat(ending(nodes, meta)).containsExactly(new EndingCertificate("osd1", END));
+            assertThat(ending(nodes, meta)).containsExactly(new Noticed(RpcPeer.Role.OSD, "osd1", new MetaRequest.CertificateEnds(END)));
         }
     }
 
@@ -45,15 +45,16 @@ class NoticesTest {
             store.submit(new Mutation.RegisterOsd(silent, "local:mistyped", FailureDomain.ofHost("i"), List.of()));
 
             store.ask(new MetaRequest.CannotCall(List.of(answering, silent, new OsdId("removed"))));
-            assertThat(cutOff(store)).containsExactly(new AdminResponse.CutOff("gateway1", List.of(answering)));
+            assertThat(cutOff(store))
+                    .containsExactly(new Noticed(RpcPeer.Role.GATEWAY, "gateway1", new MetaRequest.CannotCall(List.of(answering))));
 
             store.ask(new MetaRequest.CannotCall(List.of()));
             assertThat(cutOff(store)).isEmpty();
         }
     }
 
-    private static List<AdminResponse.CutOff> cutOff(RepairFixture store) throws Exception {
-        return ((AdminResponse.ClusterStatus) store.ask(new AdminRequest.GetClusterStatus())).alarms().cutOff();
+    private static List<Noticed> cutOff(RepairFixture store) throws Exception {
+        return ((AdminResponse.ClusterStatus) store.ask(new AdminRequest.GetClusterStatus())).alarms().notices();
     }
 
     private static void tell(NodeFixture nodes, NodeFixture.Node meta, RpcPeer.Role role, String name, Instant end) throws Exception {
@@ -63,7 +64,7 @@ class NoticesTest {
         }
     }
 
-    private static List<EndingCertificate> ending(NodeFixture nodes, NodeFixture.Node meta) throws Exception {
-        return ((AdminResponse.ClusterStatus) nodes.ask(meta.address(), new AdminRequest.GetClusterStatus())).alarms().ending();
+    private static List<Noticed> ending(NodeFixture nodes, NodeFixture.Node meta) throws Exception {
+        return ((AdminResponse.ClusterStatus) nodes.ask(meta.address(), new AdminRequest.GetClusterStatus())).alarms().notices();
     }
 }

@@ -5,6 +5,8 @@ import io.objectio.common.config.HostPort;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.StartRefused;
+import io.objectio.protocol.client.OsdReach;
+import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.node.NodeProcess;
 import io.objectio.protocol.rpc.RpcPeer;
 import java.util.List;
@@ -28,6 +30,7 @@ public final class RepairMain {
             RepairNode repair = node.resources().add("repair manager",
                     RepairNode.start(config.repair(), new NodeId(config.name()), node.rpc(),
                             config.cluster().meta(), node.metrics(), node.ticker(), node.random()));
+            node.scheduler().repeat(MetaRequest.Notice.EVERY, OsdReach.ofRepairManager(node.rpc(), config.cluster().meta())::round);
             node.serveOps(HostPort.parse(config.opsListen()), () -> repair.inTouch() ? List.of() : List.of("meta-unreachable"));
             return config.name();
         });

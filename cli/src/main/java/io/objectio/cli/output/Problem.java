@@ -2,8 +2,6 @@ package io.objectio.cli.output;
 
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.OsdState;
-import io.objectio.protocol.admin.AdminResponse.CutOff;
-import io.objectio.protocol.admin.AdminResponse.EndingCertificate;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.ClusterStatus;
 import io.objectio.protocol.admin.AdminResponse.Disk;
@@ -14,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +21,7 @@ import java.util.stream.Stream;
  */
 record Problem(boolean urgent, String what, String next) {
     private static final int SHARDS = 6;
-    private static final int SHARDS_TO_WRITE = 5;
-    private static final int NODES_NAMED = 10;
+    static final int SHARDS_TO_WRITE = 5;
 
     /** All that the status shows, the urgent ones first. */
     static List<Problem> of(ClusterStatus status) {
@@ -78,32 +74,7 @@ record Problem(boolean urgent, String what, String next) {
                         + "), and whether others can call that address")));
         alarms.orphans().ifPresent(why -> problems
                 .add(new Problem(false, "Shards that nobody owns keep their space: " + why + ".", "objectio-cli gc status")));
-        alarms.cutOff().forEach(cut -> problems.add(cutOff(cut, status)));
-        if (!alarms.ending().isEmpty()) {
-            problems.add(certificates(alarms.ending()));
-        }
-    }
-
-    private static Problem cutOff(CutOff cut, ClusterStatus status) {
-        boolean gateway = status.osds().stream().noneMatch(osd -> osd.id().name().equals(cut.node()));
-        boolean stopped = gateway && takingShards(status).filter(disk -> !cut.osds().contains(disk.osd())).count() < SHARDS_TO_WRITE;
-        String effect = stopped
-                ? "its clients cannot write, and may not read"
-                : gateway ? "its clients do without those disks" : "it cannot rebuild from their shards";
-        return new Problem(stopped, cut.node() + " cannot call " + names(cut.osds()) + ", which the metadata leader can: " + effect + ".",
-                "look at firewall, routes and names between the caller's host and the addresses in objectio-cli osd list; its log has the cause");
-    }
-
-    private static String names(List<?> nodes) {
-        return nodes.stream().limit(NODES_NAMED).map(String::valueOf).collect(Collectors.joining(", "))
-                + (nodes.size() > NODES_NAMED ? " and " + (nodes.size() - NODES_NAMED) + " more" : "");
-    }
-
-    private static Problem certificates(List<EndingCertificate> ending) {
-        return new Problem(false,
-                "Certificates end, the first at " + ending.getFirst().at() + ", and their nodes can then make no connection: "
-                        + names(ending.stream().map(EndingCertificate::node).toList()) + ".",
-                "objectio-cli cluster init as at first, then copy each NODE.pem to its host: docs/operations.md, Certificates");
+        problems.addAll(NoticeProblems.of(status));
     }
 
     /** Redundancy is counted by blobs and their owners, so a large object counts once for each of its parts. */
@@ -128,7 +99,7 @@ record Problem(boolean urgent, String what, String next) {
 
     private static long writable(ClusterStatus status) { return takingShards(status).count(); }
 
-    private static Stream<Disk> takingShards(ClusterStatus status) {
+    static Stream<Disk> takingShards(ClusterStatus status) {
         return status.disks().stream()
                 .filter(disk -> disk.state().writable() && isUp(status, disk) && !status.alarms().silent().contains(disk.osd()));
     }

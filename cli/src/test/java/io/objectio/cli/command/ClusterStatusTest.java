@@ -13,13 +13,14 @@ import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.Disk;
 import io.objectio.protocol.meta.DiskPace;
+import io.objectio.protocol.meta.MetaRequest;
+import io.objectio.protocol.rpc.RpcPeer.Role;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -235,47 +236,45 @@ class ClusterStatusTest {
 
     @Test
     void isNotGreenWhereAnotherCommandWouldWarn() {
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(), true, 0, Optional.empty(), List.of(), List.of()))).isEqualTo(8);
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(), true, 0, Optional.empty(), List.of()))).isEqualTo(8);
         assertThat(console.out).contains("RED", "No gateway");
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 2, Optional.empty(), List.of(), List.of()))).isEqualTo(9);
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 2, Optional.empty(), List.of()))).isEqualTo(9);
         assertThat(console.out).contains("RED", "A scrub has found 2 blobs");
-        assertThat(
-                statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd2")), false, 0, Optional.of("too many"), List.of(), List.of())))
+        assertThat(statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd2")), false, 0, Optional.of("too many"), List.of())))
                 .isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "osd2 has fallen silent", "keep their space: too many.");
     }
 
-    private int statusWhereCutOff(String node, String... osds) {
-        return statusWith(new AdminResponse.Alarms(List.of(), false, 0, Optional.empty(), List.of(),
-                List.of(new AdminResponse.CutOff(node, Stream.of(osds).map(OsdId::new).toList()))));
+    private int statusWhere(Role role, String node, MetaRequest.Notice notice) {
+        return statusWith(
+                new AdminResponse.Alarms(List.of(), false, 0, Optional.empty(), List.of(new AdminResponse.Noticed(role, node, notice))));
     }
 
     @Test
     void aNodeBehindAFirewallIsNotWell() {
-        assertThat(statusWhereCutOff("gateway2", "osd3")).isEqualTo(8);
+        MetaRequest.Notice one = new MetaRequest.CannotCall(List.of(new OsdId("osd3")));
+        MetaRequest.Notice many = new MetaRequest.CannotCall(IntStream.rangeClosed(3, 14).mapToObj(i -> new OsdId("osd" + i)).toList());
+
+        assertThat(statusWhere(Role.GATEWAY, "gateway2", one)).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "gateway2 cannot call osd3,", "firewall");
-        assertThat(statusWhereCutOff("gateway2", "osd3", "osd4")).isEqualTo(8);
-        assertThat(console.out).contains("RED", "gateway2 cannot call osd3, osd4,", "its clients cannot write");
-        assertThat(statusWhereCutOff("osd1", "osd3", "osd4")).isEqualTo(8);
-        assertThat(console.out).contains("YELLOW", "osd1 cannot call osd3, osd4,", "cannot rebuild");
+        assertThat(statusWhere(Role.GATEWAY, "gateway2", many)).isEqualTo(8);
+        assertThat(console.out).contains("RED", "gateway2 cannot call osd3, osd4,", "osd12 and 2 more,", "its clients cannot write");
+        assertThat(statusWhere(Role.OSD, "osd1", many)).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "osd1 cannot call osd3, osd4,", "rebuilds may fail");
     }
 
     @Test
-    void certificatesThatEndSoonAreNotWell() {
-        List<AdminResponse.EndingCertificate> ending = IntStream.rangeClosed(1, 12)
-                .mapToObj(i -> new AdminResponse.EndingCertificate("osd" + i, Instant.parse("2032-01-02T03:04:05Z").plusSeconds(i)))
-                .toList();
-
-        assertThat(statusWith(new AdminResponse.Alarms(List.of(), false, 0, Optional.empty(), ending, List.of()))).isEqualTo(8);
-        assertThat(console.out).contains("YELLOW", "the first at 2032-01-02T03:04:06Z", ": osd1, osd2,", "osd10 and 2 more.",
-                "cluster init");
+    void whatWillStopAllNodesOnOneDayIsToldBefore() {
+        assertThat(statusWhere(Role.OSD, "osd1", new MetaRequest.CertificateEnds(Instant.parse("2032-01-02T03:04:05Z")))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "of osd1 is valid until 2032-01-02T03:04:05Z", "cluster init");
+        assertThat(statusWhere(Role.META, "meta2", new MetaRequest.SpaceRunsOut(2 * GB))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "meta2 has 2.0GB free");
     }
 
     @Test
     void disksOfOsdsThatCannotBeCalledTakeNoShards() {
         assertThat(
-                statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd1"), new OsdId("osd2")), false, 0, Optional.empty(), List.of(),
-                        List.of())))
+                statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd1"), new OsdId("osd2")), false, 0, Optional.empty(), List.of())))
                 .isEqualTo(8);
         assertThat(console.out).contains("RED", "Writes are refused: 4 disks take shards");
     }

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.DevClusterProcess;
+import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.cluster.SideBySide;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +54,10 @@ class FullMetadataDiskIT {
                 Path ballast = disks.root(0).resolve("ballast");
                 try (AckedWrites load = new AckedWrites(BUCKET, List.of(client, client))) {
                     await("writes flow", cluster, () -> load.written() > 50);
-                    fill(ballast);
+                    fill(ballast, BYTES / 30);
+                    await("the status warns", cluster,
+                            () -> OperatorCli.run(data, "cluster", "status").out().contains("Metadata node meta1 has"));
+                    fill(ballast, -1);
                     long end = ticker.nanos() + PATIENCE.toNanos();
                     while (!cluster.text().contains("node ended node=meta1")) {
                         assertThat(ticker.nanos()).as(cluster.text()).isLessThan(end);
@@ -87,11 +93,12 @@ class FullMetadataDiskIT {
         }
     }
 
-    /** To the last byte. */
-    private static void fill(Path file) throws IOException {
+    /** Until so many bytes are left; -1: to the last byte. */
+    private static void fill(Path file, long left) throws IOException {
         byte[] megabyte = new byte[1 << 20];
-        try (OutputStream out = Files.newOutputStream(file)) {
-            while (true) {
+        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            FileStore disk = Files.getFileStore(file);
+            while (disk.getUsableSpace() > left) {
                 out.write(megabyte);
             }
         } catch (IOException e) {

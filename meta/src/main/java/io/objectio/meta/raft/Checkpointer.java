@@ -32,6 +32,7 @@ final class Checkpointer {
     private final AtomicLong callIds = new AtomicLong();
     private long ordered;
     private boolean putOff;
+    private volatile FolderSpace space = FolderSpace.UNKNOWN;
 
     Checkpointer(RaftServer.Division division, Ticker ticker) {
         this.division = division;
@@ -57,8 +58,9 @@ final class Checkpointer {
         long applied = division.getInfo().getLastAppliedIndex();
         long last = Optional.ofNullable(division.getStateMachine().getLatestSnapshot()).map(SnapshotInfo::getIndex).orElse(-1L);
         File folder = division.getRaftStorage().getStorageDir().getCurrentDir();
+        measure(folder);
         CheckpointRule rule = new CheckpointRule(applied - last, Duration.ofNanos(ticker.nanos() - ordered), bytesIn(folder.toPath()),
-                folder.getUsableSpace(), Runtime.getRuntime().maxMemory());
+                space.free(), Runtime.getRuntime().maxMemory());
         if (!rule.due()) {
             return false;
         }
@@ -72,6 +74,18 @@ final class Checkpointer {
         putOff = !behind.isEmpty() && rule.mayWait();
         return !putOff;
     }
+
+    private void measure(File folder) {
+        FolderSpace now = new FolderSpace(folder.getUsableSpace(), folder.getTotalSpace());
+        if (now.runningOut().isPresent() && space.runningOut().isEmpty()) {
+            log.warn("space runs out under the metadata, and this node ends when none is left folder={} freeMiB={}", folder,
+                    now.free() >> 20);
+        }
+        space = now;
+    }
+
+    /** As of the last look. Any thread. */
+    FolderSpace space() { return space; }
 
     private static long bytesIn(Path folder) {
         long bytes = 0;

@@ -109,16 +109,11 @@ final class MemberFolder implements AutoCloseable {
         }
     }
 
-    /** A fiftieth, up to a GiB. Well below the twentieth that shards leave free on the same disk: only a store that starts can delete objects. */
-    private static long freeAtStart(long totalBytes) {
-        return Math.clamp(totalBytes / 50, RaftSettings.LEAST_FREE_AT_START, 1L << 30);
-    }
-
     /** A log that cannot be written ends its member, so none starts that soon would. */
     void refuseWithoutSpace() throws IOException, StartRefused {
         FileStore disk = Files.getFileStore(root);
         long free = disk.getUsableSpace();
-        long needed = freeAtStart(disk.getTotalSpace());
+        long needed = new FolderSpace(free, disk.getTotalSpace()).neededAtStart();
         if (free < needed) {
             throw new StartRefused(ExitCode.REFUSED, "The disk under the metadata folder " + root + " has " + (free >> 20)
                     + " MiB of free space, and a metadata node starts with " + (needed >> 20)

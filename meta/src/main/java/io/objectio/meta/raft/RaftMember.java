@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -306,6 +307,11 @@ public final class RaftMember<R> implements AutoCloseable {
     /** Is the state closed for a moment, as a leader's snapshot takes its place? */
     public boolean installs() {
         return running().machine().paused();
+    }
+
+    /** The bytes that were free under its folder some seconds ago, if they are few. */
+    public OptionalLong spaceRunningOut() {
+        return running().checkpointer().space().runningOut();
     }
 
     /** For drills. */

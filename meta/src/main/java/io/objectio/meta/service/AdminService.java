@@ -21,6 +21,7 @@ import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.DiskPace;
 import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.meta.MetaError;
+import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
@@ -226,12 +227,22 @@ final class AdminService implements AutoCloseable {
         List<OsdId> silent = Stream.concat(heartbeats.overdue(map.osds(), ticker.nanos()).stream(), roll.silent().stream()).filter(up)
                 .distinct().sorted().toList();
         return new AdminResponse.Alarms(silent, heartbeats.ledForATimeout(ticker.nanos()) && TopologyAdmin.gateways(reader).isEmpty(),
-                scrubAdmin.wrongBlobs(map, roll), orphans.alarm(), notices.ending(), notices.cutOff(up.and(osd -> !silent.contains(osd))));
+                scrubAdmin.wrongBlobs(map, roll), orphans.alarm(), notices.all(up.and(osd -> !silent.contains(osd))));
     }
 
     RemovalAdmin removal() { return removalAdmin; }
 
     Notices notices() { return notices; }
+
+    /** Tells the leader, which this node may be, if its disk fills up. Without a leader or an answer, the next time does. */
+    void tellOfSpace() {
+        metaLog.member().spaceRunningOut().ifPresent(free -> {
+            MetaRequest.Notice notice = new MetaRequest.SpaceRunsOut(free);
+            metaLog.leaderElsewhere().ifPresentOrElse(leader -> {
+                var _ = rpc.call(leader, notice, MetaRequest.Notice.EVERY);
+            }, () -> notices.take(RpcPeer.Role.META, metaLog.member().node().name(), notice));
+        });
+    }
 
     private boolean noRepairManager() { return heartbeats.ledForATimeout(ticker.nanos()) && desk.workers() == 0; }
 

@@ -149,7 +149,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
             if (!rest.rests(ticker.nanos())) {
                 startRound();
             }
-        }), scheduler.repeat(MemberWatch.PERIOD, this::askMembers));
+        }), scheduler.repeat(MemberWatch.PERIOD, this::askMembers), scheduler.repeat(MetaRequest.Notice.EVERY, admin::tellOfSpace));
         askMembers();
         startRound();
         stateChanged();
@@ -250,7 +250,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
             case MetaRequest.Submit submit -> submit(submit);
             case MetaRequest.RenewSession(var session) -> read(reader -> renew(reader, session));
             case MetaRequest.Heartbeat heartbeat -> heartbeat(heartbeat);
-            case MetaRequest.Notice notice -> read(_ -> admin.notices().take(peer.name(), notice));
+            case MetaRequest.Notice notice -> read(_ -> admin.notices().take(peer.role(), peer.name(), notice));
             case MetaRequest.GetMap(var known, var waitMillis) -> held(known.map(epoch -> epoch.value()), waitMillis, mapWaiters,
                     reader -> mapUnless(known, reader), reader -> reader.mapEpoch().value());
             case MetaRequest.GetAccounts(var known, var waitMillis) -> held(Optional.of(known), waitMillis, accountWaiters, cache::accounts,

@@ -2,53 +2,49 @@ package io.objectio.meta.service;
 
 import io.objectio.common.id.OsdId;
 import io.objectio.common.time.Ticker;
-import io.objectio.protocol.admin.AdminResponse.CutOff;
-import io.objectio.protocol.admin.AdminResponse.EndingCertificate;
+import io.objectio.protocol.admin.AdminResponse.Noticed;
 import io.objectio.protocol.meta.MetaRequest.CannotCall;
-import io.objectio.protocol.meta.MetaRequest.CertificateEnds;
 import io.objectio.protocol.meta.MetaRequest.Notice;
 import io.objectio.protocol.meta.MetaResponse;
+import io.objectio.protocol.rpc.RpcPeer;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The last notice of each kind from each node, in the leader's memory only. What a node says no more is forgotten. Threads: any, under its lock. */
 final class Notices {
     private static final Duration KEPT = Notice.EVERY.multipliedBy(3);
 
-    private record Heard<T>(T notice, long nanos) {}
+    private record Subject(RpcPeer.Role role, String node, Class<? extends Notice> kind) {}
+
+    private record Heard(Noticed what, long nanos) {}
 
     private final Ticker ticker;
-    private final Map<String, Heard<CertificateEnds>> certificates = new TreeMap<>();
-    private final Map<String, Heard<CannotCall>> calls = new TreeMap<>();
+    private final Map<Subject, Heard> heard = new HashMap<>();
 
     Notices(Ticker ticker) { this.ticker = ticker; }
 
-    synchronized MetaResponse take(String node, Notice notice) {
-        switch (notice) {
-            case CertificateEnds ends -> certificates.put(node, new Heard<>(ends, ticker.nanos()));
-            case CannotCall cannot -> calls.put(node, new Heard<>(cannot, ticker.nanos()));
-        }
+    synchronized MetaResponse take(RpcPeer.Role role, String node, Notice notice) {
+        heard.put(new Subject(role, node, notice.getClass()), new Heard(new Noticed(role, node, notice), ticker.nanos()));
         return new MetaResponse.Noted();
     }
 
-    /** The earliest first. */
-    synchronized List<EndingCertificate> ending() {
-        certificates.values().removeIf(this::isOld);
-        return certificates.entrySet().stream().map(one -> new EndingCertificate(one.getKey(), one.getValue().notice().at()))
-                .sorted(Comparator.comparing(EndingCertificate::at)).toList();
+    /** By the names of their nodes. answersTheLeader: of any other OSD the status tells already, and no caller is to blame. */
+    synchronized List<Noticed> all(Predicate<OsdId> answersTheLeader) {
+        heard.values().removeIf(one -> ticker.nanos() - one.nanos() > KEPT.toNanos());
+        return heard.values().stream().flatMap(one -> only(answersTheLeader, one.what())).sorted(Comparator.comparing(Noticed::node))
+                .toList();
     }
 
-    /** answersTheLeader: of any other OSD the status tells already, and no caller is to blame. */
-    synchronized List<CutOff> cutOff(Predicate<OsdId> answersTheLeader) {
-        calls.values().removeIf(this::isOld);
-        return calls.entrySet().stream()
-                .map(one -> new CutOff(one.getKey(), one.getValue().notice().osds().stream().filter(answersTheLeader).toList()))
-                .filter(cut -> !cut.osds().isEmpty()).toList();
+    private static Stream<Noticed> only(Predicate<OsdId> counts, Noticed one) {
+        if (one.notice() instanceof CannotCall(var osds)) {
+            List<OsdId> left = osds.stream().filter(counts).toList();
+            return left.isEmpty() ? Stream.empty() : Stream.of(new Noticed(one.role(), one.node(), new CannotCall(left)));
+        }
+        return Stream.of(one);
     }
-
-    private boolean isOld(Heard<?> heard) { return ticker.nanos() - heard.nanos() > KEPT.toNanos(); }
 }

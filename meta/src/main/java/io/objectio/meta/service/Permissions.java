@@ -19,7 +19,7 @@ final class Permissions {
             case META -> true;
             case GATEWAY -> !(request instanceof MetaRequest.OfGroup);
             case REPAIR -> request instanceof MetaRequest.OfRepair || request instanceof MetaRequest.GetMap
-                    || request instanceof MetaRequest.CertificateEnds
+                    || request instanceof MetaRequest.Notice
                     || (request instanceof MetaRequest.Submit submit && ofRepair(submit.mutation()));
             case OSD -> switch (request) {
                 case MetaRequest.Heartbeat _,MetaRequest.GetMap _,MetaRequest.GetCondemned _,MetaRequest.CompareInventory _,MetaRequest.GetRepairBlobs _ ->

@@ -8,11 +8,13 @@ final class OsdPermissions {
     private OsdPermissions() {}
 
     static boolean allowed(OsdRequest request, RpcPeer.Role role) {
+        if (request instanceof OsdRequest.Glance) {
+            return role != RpcPeer.Role.CLIENT;
+        }
         return switch (role) {
             case META -> true;
-            case GATEWAY -> ofOneShard(request) || request instanceof OsdRequest.Glance;
-            case OSD -> ofOneShard(request) || request instanceof OsdRequest.ReadShards || request instanceof OsdRequest.VerifyShards
-                    || request instanceof OsdRequest.Glance;
+            case GATEWAY -> ofOneShard(request);
+            case OSD -> ofOneShard(request) || request instanceof OsdRequest.ReadShards || request instanceof OsdRequest.VerifyShards;
             case REPAIR -> request instanceof OsdRequest.RebuildShards || request instanceof OsdRequest.VerifyShards;
             case CLIENT -> false;
         };

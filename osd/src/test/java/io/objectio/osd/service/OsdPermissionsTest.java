@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class OsdPermissionsTest {
     @Test
-    void gatewaysAndOsdsMayAskWhoAnswersOrTheyWouldTakeThemselvesForCutOff() {
+    void allDaemonsMayAskWhoAnswersOrTheyWouldTakeThemselvesForCutOff() {
         assertThat(Stream.of(Role.values()).filter(role -> OsdPermissions.allowed(new OsdRequest.Glance(), role)))
-                .containsExactly(Role.META, Role.OSD, Role.GATEWAY);
+                .containsExactly(Role.META, Role.OSD, Role.GATEWAY, Role.REPAIR);
     }
 }

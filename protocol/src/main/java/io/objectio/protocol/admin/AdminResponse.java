@@ -12,9 +12,10 @@ import io.objectio.common.id.PgId;
 import io.objectio.common.placement.LayoutCheck;
 import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.DiskPace;
+import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
 import io.objectio.protocol.rpc.Message;
-import java.time.Instant;
+import io.objectio.protocol.rpc.RpcPeer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,27 +85,19 @@ public sealed interface AdminResponse extends Message {
      * @param noGateway  none has a session, and they have had the time to find this leader
      * @param wrongBlobs that a scrub found to be other than they were committed, on the disks that answered
      * @param orphans    why shards that nobody owns are not removed
-     * @param ending     the earliest first
-     * @param cutOff     by their names
+     * @param notices    of the last seconds, by the names of their nodes; a CannotCall names only OSDs that answer the leader, and one at least
      */
-    record Alarms(List<OsdId> silent, boolean noGateway, long wrongBlobs, Optional<String> orphans, List<EndingCertificate> ending,
-            List<CutOff> cutOff) {
-        public static final Alarms NONE = new Alarms(List.of(), false, 0, Optional.empty(), List.of(), List.of());
+    record Alarms(List<OsdId> silent, boolean noGateway, long wrongBlobs, Optional<String> orphans, List<Noticed> notices) {
+        public static final Alarms NONE = new Alarms(List.of(), false, 0, Optional.empty(), List.of());
 
         public Alarms {
             silent = List.copyOf(silent);
-            ending = List.copyOf(ending);
-            cutOff = List.copyOf(cutOff);
+            notices = List.copyOf(notices);
         }
     }
 
-    /** That of a node which runs; it ends soon, or has ended. */
-    record EndingCertificate(String node, Instant at) {}
-
-    /** A gateway or an OSD cannot call these OSDs, which the leader can; at least one. */
-    record CutOff(String node, List<OsdId> osds) {
-        public CutOff { osds = List.copyOf(osds); }
-    }
+    /** What a node has told the leader. */
+    record Noticed(RpcPeer.Role role, String node, MetaRequest.Notice notice) {}
 
     /** One entry for each shard of each blob of a slice of the object, in order of blob, then index. next: empty at its end. */
     record ObjectVerified(String bucket, String key, long size, int k, int m, List<VerifiedShard> shards,

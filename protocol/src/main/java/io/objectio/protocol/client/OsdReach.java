@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which OSDs are UP and cannot be called from this node, as behind a firewall: nobody else sees that, while a gateway's clients get 503 or an OSD can rebuild nothing. It asks them,
+ * Which OSDs are UP and cannot be called from this node, as behind a firewall: nobody else sees that, while a gateway's clients get 503 or nothing can be rebuilt. It asks them,
  * with or without traffic, and tells the leader. Threads: any; nothing waits.
  */
 public final class OsdReach {
@@ -58,6 +58,28 @@ public final class OsdReach {
     public static OsdReach ofOsd(OsdId self, Rpc rpc, Supplier<Optional<ClusterMap>> map, List<String> metaAddresses) {
         return new OsdReach(rpc, () -> map.get().stream().flatMap(OsdReach::up).filter(osd -> !osd.id().equals(self))
                 .sorted(Comparator.comparing(osd -> osd.id().compareTo(self) < 0)).limit(NEIGHBOURS).toList(), metaAddresses);
+    }
+
+    /** Calls all, by a map of its own: that of the tasks is fetched only when there are any. */
+    public static OsdReach ofRepairManager(Rpc rpc, List<String> metaAddresses) {
+        return new OsdReach(rpc, new Polled(new MetaChannel(rpc, metaAddresses))::upOfLastRound, metaAddresses);
+    }
+
+    private static final class Polled {
+        private final MetaChannel meta;
+        private volatile Optional<ClusterMap> map = Optional.empty();
+
+        Polled(MetaChannel meta) { this.meta = meta; }
+
+        List<OsdRow> upOfLastRound() {
+            MetaChannel.then(meta.ask(new MetaRequest.GetMap(map.map(ClusterMap::epoch), 0), MetaResponse.OfMap.class, DEADLINE),
+                    (answer, _) -> {
+                        if (answer instanceof MetaResponse.MapIs(var newer)) {
+                            map = Optional.of(newer);
+                        }
+                    });
+            return map.stream().flatMap(OsdReach::up).toList();
+        }
     }
 
     private static Stream<OsdRow> up(ClusterMap map) { return map.osds().stream().filter(osd -> osd.state() == OsdState.UP); }

@@ -88,7 +88,10 @@ public sealed interface MetaRequest extends Message {
     /** The caller's own certificate ends soon, or has ended. */
     record CertificateEnds(Instant at) implements Notice {}
 
-    /** These OSDs are UP and do not answer the caller, a gateway or an OSD. Empty, once: all do again. */
+    /** Under the folder of the caller, a metadata node, which ends when none is left. */
+    record SpaceRunsOut(long freeBytes) implements Notice {}
+
+    /** These OSDs are UP and do not answer the caller. Empty, once: all do again. */
     record CannotCall(List<OsdId> osds) implements Notice {
         public CannotCall { osds = List.copyOf(osds); }
     }

@@ -354,8 +354,7 @@ final class AdminCodecs {
         AdminResponse.Alarms alarms = status.alarms();
         out.list(alarms.silent(), Fields::putOsd).bool(alarms.noGateway()).i64(alarms.wrongBlobs()).optional(alarms.orphans(),
                 FieldWriter::text);
-        out.list(alarms.ending(), (each, ending) -> Fields.putInstant(each.text(ending.node()), ending.at()));
-        out.list(alarms.cutOff(), (each, cut) -> each.text(cut.node()).list(cut.osds(), Fields::putOsd));
+        out.list(alarms.notices(), NoticedCodec::write);
     }
 
     private static ClusterStatus getCluster(FieldReader in) {
@@ -375,8 +374,7 @@ final class AdminCodecs {
         return new ClusterStatus(cluster, osds, disks, meta, placementGroups, writableGroups, degradedGroups, buckets, objects, bytes,
                 missing, lost, repairPaused, in.optional(FieldReader::text), in.bool(), in.i32(), in.i64(), getFree(in, disks),
                 new AdminResponse.Alarms(in.list(Fields::getOsd), in.bool(), in.i64(), in.optional(FieldReader::text),
-                        in.list(each -> new AdminResponse.EndingCertificate(each.text(), Fields.getInstant(each))),
-                        in.list(each -> new AdminResponse.CutOff(each.text(), each.list(Fields::getOsd)))));
+                        in.list(NoticedCodec::read)));
     }
 
     private static Map<DiskId, Long> getFree(FieldReader in, List<Disk> disks) {

@@ -9,6 +9,7 @@ import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.meta.MetaRequest.CannotCall;
+import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.rpc.Message;
@@ -38,6 +39,10 @@ class OsdReachTest {
             if (request instanceof CannotCall(var osds)) {
                 told.add(osds.stream().map(OsdId::name).toList());
                 return CompletableFuture.completedFuture(new MetaResponse.Noted());
+            }
+            if (request instanceof MetaRequest.GetMap asked) {
+                return CompletableFuture
+                        .completedFuture(asked.known().isEmpty() ? new MetaResponse.MapIs(map()) : new MetaResponse.MapUnchanged());
             }
             String there = answering.get(address);
             return there == null
@@ -117,5 +122,14 @@ class OsdReachTest {
         rounds(4);
 
         assertThat(told).containsExactly(List.of("osd6", "osd7", "osd2", "osd3"));
+    }
+
+    @Test
+    void aRepairManagerWithoutWorkFetchesTheMapItself() {
+        answering.remove("osd3");
+        reach = OsdReach.ofRepairManager(rpc, List.of("meta1"));
+        rounds(4);
+
+        assertThat(told).containsExactly(List.of("osd3"));
     }
 }

@@ -1,0 +1,41 @@
+package io.objectio.cli.output;
+
+import io.objectio.common.id.OsdId;
+import io.objectio.protocol.admin.AdminResponse.ClusterStatus;
+import io.objectio.protocol.admin.AdminResponse.Noticed;
+import io.objectio.protocol.meta.MetaRequest;
+import io.objectio.protocol.rpc.RpcPeer.Role;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** What {@code cluster status} says of that which nodes have told the leader about themselves. */
+final class NoticeProblems {
+    private static final int OSDS_NAMED = 10;
+
+    private NoticeProblems() {}
+
+    static List<Problem> of(ClusterStatus status) {
+        return status.alarms().notices().stream().map(one -> switch (one.notice()) {
+            case MetaRequest.CannotCall(var osds) -> cutOff(one, osds, status);
+            case MetaRequest.CertificateEnds(var at) -> new Problem(false,
+                    "The certificate of " + one.node() + " is valid until " + at + "; after that it can make no connection.",
+                    "objectio-cli cluster init as at first, then copy each NODE.pem to its host: docs/operations.md, Certificates");
+            case MetaRequest.SpaceRunsOut(var free) -> new Problem(false,
+                    "Metadata node " + one.node() + " has " + Units.bytes(free) + " free on its disk, and ends when nothing is left.",
+                    "make room on that file system, or enlarge it; the node's log names the folder");
+        }).toList();
+    }
+
+    private static Problem cutOff(Noticed caller, List<OsdId> osds, ClusterStatus status) {
+        boolean gateway = caller.role() == Role.GATEWAY;
+        boolean stopped = gateway
+                && Problem.takingShards(status).filter(disk -> !osds.contains(disk.osd())).count() < Problem.SHARDS_TO_WRITE;
+        String ofClients = stopped ? "its clients cannot write, and may not read" : "its clients do without those disks";
+        String names = osds.stream().limit(OSDS_NAMED).map(OsdId::name).collect(Collectors.joining(", "))
+                + (osds.size() > OSDS_NAMED ? " and " + (osds.size() - OSDS_NAMED) + " more" : "");
+        return new Problem(stopped,
+                caller.node() + " cannot call " + names + ", which the metadata leader can: " + (gateway ? ofClients : "rebuilds may fail")
+                        + ".",
+                "look at firewall, routes and names between the caller's host and the addresses in objectio-cli osd list; its log has the cause");
+    }
+}
