@@ -167,7 +167,7 @@ public final class GatewayNode implements AutoCloseable {
         if (meta.map().pgs().isEmpty()) {
             reasons.add("no-placement-groups");
         }
-        if (reach.mostAreCutOff()) {
+        if (reach.halfAreCutOff()) {
             reasons.add("osds-unreachable");
         }
         return new Readiness(reasons.isEmpty(), reasons);

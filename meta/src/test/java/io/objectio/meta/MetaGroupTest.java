@@ -24,9 +24,12 @@ import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MutationAnswer;
+import io.objectio.protocol.rpc.Rpc;
+import io.objectio.protocol.rpc.RpcPeer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +107,10 @@ class MetaGroupTest {
         NodeFixture.Node follower = nodes.stream().filter(node -> !node.equals(first)).findFirst().orElseThrow();
         assertThat(fixture.ask(follower.address(), new MetaRequest.GetBucket("photos"))).as("a follower answers no read")
                 .isEqualTo(new MetaResponse.LeaderIs(first.address()));
+        try (Rpc member = fixture.rpc(RpcPeer.Role.META, "meta9")) {
+            assertThat(member.call(follower.address(), new MetaRequest.CertificateEnds(Instant.EPOCH), Duration.ofSeconds(20)).get())
+                    .as("a member's file may not name the leader either").isEqualTo(new MetaResponse.LeaderIs(first.address()));
+        }
         AdminResponse.MetaStatus status = (AdminResponse.MetaStatus) fixture.ask(follower.address(), new AdminRequest.GetMetaStatus());
         assertThat(status.members()).as("asked of a follower").hasSize(3).allMatch(AdminResponse.Member::healthy);
         assertThat(status.members()).filteredOn(AdminResponse.Member::leader).hasSize(1);

@@ -44,7 +44,13 @@ class NoticesTest {
             OsdId silent = new OsdId("osd2");
             store.submit(new Mutation.RegisterOsd(silent, "local:mistyped", FailureDomain.ofHost("i"), List.of()));
 
-            store.ask(new MetaRequest.CannotCall(List.of(answering, silent, new OsdId("removed"))));
+            MetaRequest notice = new MetaRequest.CannotCall(List.of(answering, silent, new OsdId("removed")));
+            store.ask(notice);
+            assertThat(cutOff(store)).as("osd1 has only just started").isEmpty();
+
+            store.nodes.nanosAhead.addAndGet(Duration.ofSeconds(16).toNanos());
+            store.ask(new MetaRequest.Heartbeat(answering, List.of()));
+            store.ask(notice);
             assertThat(cutOff(store))
                     .containsExactly(new Noticed(RpcPeer.Role.GATEWAY, "gateway1", new MetaRequest.CannotCall(List.of(answering))));
 

@@ -22,7 +22,6 @@ import io.objectio.osd.store.DiskStoreConfig;
 import io.objectio.osd.store.DiskStoreOpener;
 import io.objectio.osd.store.ReadMemory;
 import io.objectio.osd.store.SpaceLedger;
-import io.objectio.protocol.client.OsdReach;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.node.NodeProcess;
 import io.objectio.protocol.rpc.RpcPeer;
@@ -93,8 +92,7 @@ public final class OsdMain {
             codecs.await();
             node.serve(HostPort.parse(config.listen()), Optional.empty(), osd.handler());
             osd.start();
-            node.scheduler().repeat(MetaRequest.Notice.EVERY,
-                    OsdReach.ofOsd(settings.osd(), node.rpc(), osd::map, config.cluster().meta())::round);
+            node.scheduler().repeat(MetaRequest.Notice.EVERY, osd.reach()::round);
             node.serveOps(HostPort.parse(config.opsListen()), () -> obstacles(osd));
             codecs.settleLater(node.scheduler());
             log.info("serving osd={} address={} disks={}", config.name(), config.address(), List.copyOf(osd.disks()));

@@ -1,7 +1,6 @@
 package io.objectio.osd;
 
 import io.objectio.codec.ErasureCodec;
-import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
@@ -27,7 +26,9 @@ import io.objectio.osd.service.WriteFence;
 import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.DiskStoreOpener;
+import io.objectio.protocol.client.OsdReach;
 import io.objectio.protocol.meta.MetaRequest.CompareInventory;
+import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.InventoryCompared;
 import io.objectio.protocol.osd.OsdResponse;
@@ -97,7 +98,8 @@ public final class OsdNode implements AutoCloseable {
     private final OsdHandler served;
     private final RpcHandler handler;
     private final MetaReporter reporter;
-    private Optional<Scheduler.Cancellable> ticking = Optional.empty();
+    private final OsdReach reach;
+    private List<Scheduler.Cancellable> timers = List.of();
 
     private volatile boolean disksOpened;
 
@@ -140,14 +142,15 @@ public final class OsdNode implements AutoCloseable {
                 new OsdHandler.Services(new Rebuilds(healing.codecs(), healing.memory(), fence, rpc, scheduler), orders, scrubs,
                         this::generation, () -> new OsdResponse.Glanced(settings.osd(), scrubs.wrongBlobs())),
                 ticker, scheduler);
+        this.reach = OsdReach.ofOsd(settings.osd(), rpc, fence::map, settings.metaAddresses());
         this.handler = drills ? silence.incoming(served) : served;
         this.reporter = new MetaReporter(
                 new MetaReporter.Self(settings.osd(), settings.address(), settings.domain(), settings.metaAddresses()), rpc, disks, fence,
                 settings.timings(), healing.slow(), disks::compared, ticker, scheduler);
     }
 
-    /** The newest that it has heard of. */
-    Optional<ClusterMap> map() { return fence.map(); }
+    /** For a process with a network, which runs its rounds. */
+    OsdReach reach() { return reach; }
 
     private int generation() { return reporter.generation(); }
 
@@ -210,13 +213,13 @@ public final class OsdNode implements AutoCloseable {
         }
         reporter.start();
         OwnPauses pauses = new OwnPauses(ticker.nanos());
-        ticking = Optional.of(scheduler.repeat(TICK, () -> {
+        timers = List.of(scheduler.repeat(TICK, () -> {
             if (pauses.mayJudge(ticker.nanos())) {
                 disks.tick();
             }
             scrubs.tick();
             served.tick();
-        }));
+        }), scheduler.repeat(MetaRequest.Notice.EVERY, () -> scrubs.overdue().ifPresent(reporter::tell)));
     }
 
     /** Done when meta knows this OSD. */
@@ -240,7 +243,7 @@ public final class OsdNode implements AutoCloseable {
     /** Finishes what is acknowledged and closes the disks. Safe to call twice. */
     @Override
     public void close() {
-        ticking.ifPresent(Scheduler.Cancellable::cancel);
+        timers.forEach(Scheduler.Cancellable::cancel);
         scrubs.close();
         reporter.close();
         orders.close();

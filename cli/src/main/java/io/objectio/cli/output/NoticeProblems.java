@@ -5,6 +5,8 @@ import io.objectio.protocol.admin.AdminResponse.ClusterStatus;
 import io.objectio.protocol.admin.AdminResponse.Noticed;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.rpc.RpcPeer.Role;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -20,6 +22,10 @@ final class NoticeProblems {
             case MetaRequest.CertificateEnds(var at) -> new Problem(false,
                     "The certificate of " + one.node() + " is valid until " + at + "; after that it can make no connection.",
                     "objectio-cli cluster init as at first, then copy each NODE.pem to its host: docs/operations.md, Certificates");
+            case MetaRequest.NotScrubbed(var disks, var since) -> new Problem(false,
+                    "No scrub has read " + Units.counted(disks, "disk") + " of " + one.node() + " whole for half a year (since "
+                            + LocalDate.ofInstant(since, ZoneOffset.UTC) + "): rot goes unnoticed there.",
+                    "objectio-cli scrub status, scrub start; look at [scrub] in the configuration, or at the cron job");
             case MetaRequest.SpaceRunsOut(var free) -> new Problem(false,
                     "Metadata node " + one.node() + " has " + Units.bytes(free) + " free on its disk, and ends when nothing is left.",
                     "make room on that file system, or enlarge it; the node's log names the folder");

@@ -203,6 +203,10 @@ record Problem(boolean urgent, String what, String next) {
             notes.add("Shards of " + Units.counted(status.crowdedGroups(), "group")
                     + " share hosts or racks without need; to spread them: objectio-cli cluster rebalance start");
         }
+        if (status.meta().members().size() < 3 && !isStandalone(status)) {
+            notes.add("The metadata has " + Units.counted(status.meta().members().size(), "node")
+                    + " and stops with the loss of one; three go on: docs/operations.md, Metadata nodes");
+        }
         return notes;
     }
 

@@ -264,6 +264,22 @@ class ClusterStatusTest {
     }
 
     @Test
+    void disksThatNoScrubReadsAreNotWell() {
+        assertThat(statusWhere(Role.OSD, "osd1", new MetaRequest.NotScrubbed(2, Instant.parse("2026-01-02T03:04:05Z")))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "2 disks of osd1", "since 2026-01-02)", "scrub start");
+    }
+
+    @Test
+    void aClusterWhoseMetadataWasNotMadeThreeAgainIsReminded() {
+        AdminResponse.ClusterStatus well = cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 0);
+        AdminResponse.MetaStatus alone = new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5, well.meta().members().subList(0, 1));
+
+        assertThat(status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), alone, 16, 16, 0, 3, 1234, 1000,
+                well.missing(), 0, false, Optional.empty(), false, 0, 0, Map.of(), AdminResponse.Alarms.NONE))).isZero();
+        assertThat(console.out).contains("Note:       The metadata has 1 node and stops with the loss of one");
+    }
+
+    @Test
     void whatWillStopAllNodesOnOneDayIsToldBefore() {
         assertThat(statusWhere(Role.OSD, "osd1", new MetaRequest.CertificateEnds(Instant.parse("2032-01-02T03:04:05Z")))).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "of osd1 is valid until 2032-01-02T03:04:05Z", "cluster init");

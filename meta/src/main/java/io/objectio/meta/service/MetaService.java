@@ -211,7 +211,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         }
         return switch (request) {
             case MetaRequest asked when Permissions.allowed(asked, peer.role()) ->
-                answer(asked, peer).thenApply(answer -> withLeader(answer, peer));
+                answer(asked, peer).thenApply(answer -> withLeader(answer, asked, peer));
             case AdminRequest asked when Permissions.allowed(asked, peer.role(), cache.account(peer.name())) ->
                 admin.handle(asked, peer).thenApply(Function.identity());
             case MetaRequest asked -> notAllowed(asked, peer);
@@ -222,8 +222,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     }
 
     /** A daemon's file may be older than the node that leads. */
-    private Message withLeader(MetaResponse answer, RpcPeer peer) {
-        boolean daemon = peer.role() != RpcPeer.Role.META && peer.role() != RpcPeer.Role.CLIENT;
+    private Message withLeader(MetaResponse answer, MetaRequest asked, RpcPeer peer) {
+        boolean daemon = asked instanceof MetaRequest.Notice || (peer.role() != RpcPeer.Role.META && peer.role() != RpcPeer.Role.CLIENT);
         return daemon && answer instanceof MetaResponse.Failed failed && failed.error() == MetaError.NOT_LEADER
                 ? metaLog.leaderElsewhere().<Message>map(MetaResponse.LeaderIs::new).orElse(answer)
                 : answer;
@@ -293,6 +293,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
             if (submit.mutation() instanceof Mutation.RegisterOsd osd && answer instanceof MutationAnswer.Done) {
                 heartbeats.heard(osd.osd(), osd.disks(), ticker.nanos());
                 removed.registered(osd);
+                admin.notices().registered(osd.osd());
                 startRound();
             }
             return new MetaResponse.Submitted(answer);

@@ -25,6 +25,7 @@ final class Notices {
 
     private final Ticker ticker;
     private final Map<Subject, Heard> heard = new HashMap<>();
+    private final Map<OsdId, Long> registered = new HashMap<>();
 
     Notices(Ticker ticker) { this.ticker = ticker; }
 
@@ -33,12 +34,21 @@ final class Notices {
         return new MetaResponse.Noted();
     }
 
+    /** After a restart it answers the leader at once, and the others learn of that with their next calls. */
+    synchronized void registered(OsdId osd) {
+        registered.put(osd, ticker.nanos());
+    }
+
     /** By the names of their nodes. answersTheLeader: of any other OSD the status tells already, and no caller is to blame. */
     synchronized List<Noticed> all(Predicate<OsdId> answersTheLeader) {
-        heard.values().removeIf(one -> ticker.nanos() - one.nanos() > KEPT.toNanos());
-        return heard.values().stream().flatMap(one -> only(answersTheLeader, one.what())).sorted(Comparator.comparing(Noticed::node))
+        heard.values().removeIf(one -> isOld(one.nanos()));
+        registered.values().removeIf(this::isOld);
+        Predicate<OsdId> counts = answersTheLeader.and(osd -> !registered.containsKey(osd));
+        return heard.values().stream().flatMap(one -> only(counts, one.what())).sorted(Comparator.comparing(Noticed::node))
                 .toList();
     }
+
+    private boolean isOld(long nanos) { return ticker.nanos() - nanos > KEPT.toNanos(); }
 
     private static Stream<Noticed> only(Predicate<OsdId> counts, Noticed one) {
         if (one.notice() instanceof CannotCall(var osds)) {

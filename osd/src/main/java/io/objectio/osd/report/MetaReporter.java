@@ -182,6 +182,11 @@ public final class MetaReporter implements AutoCloseable {
         return meta.ask(new MetaRequest.GetRepairBlobs(pg, List.of(blob)), MetaResponse.RepairBlobs.class, timings.callDeadline());
     }
 
+    /** Once; the channel logs a failure. */
+    public void tell(MetaRequest.Notice notice) {
+        var _ = meta.ask(notice, MetaResponse.Noted.class, timings.callDeadline());
+    }
+
     /** Asks repair to look at them; fails where meta does not answer. */
     public CompletableFuture<MetaResponse.FindingsTaken> doubt(DiskId disk, List<ShardId> shards) {
         List<Finding> findings = shards.stream().map(shard -> new Finding(shard, disk, Finding.Kind.CORRUPT)).toList();

@@ -112,7 +112,7 @@ final class DiskScrub {
             if (!loaded) {
                 return;
             }
-            around.watch().lastPass(store.identity().path(), state.ended().orElse(store.identity().created()));
+            around.watch().lastPass(store.identity().path(), lastPass());
             since = lookedAt;
             lookedAt = now;
         }
@@ -142,6 +142,13 @@ final class DiskScrub {
                 around.settings().bytesPerSecond(),
                 next(around.clock().now()),
                 !usable() ? "the disk is " + store.stats().state() + ": " + store.stats().stateCause() : state.wanted() ? note : "");
+    }
+
+    private synchronized Instant lastPass() { return state.ended().orElse(store.identity().created()); }
+
+    /** When it was last read whole, or made; empty until its note is read, and while it could not be scrubbed. */
+    synchronized Optional<Instant> unreadSince() {
+        return loaded && usable() ? Optional.of(lastPass()) : Optional.empty();
     }
 
     /** Empty until its note is read. */

@@ -7,12 +7,15 @@ import io.objectio.common.time.Ticker;
 import io.objectio.osd.service.Disks;
 import io.objectio.osd.service.ScrubControl;
 import io.objectio.osd.store.DiskStore;
+import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.osd.OsdRequest.ScrubOrder;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
 import io.objectio.protocol.osd.OsdResponse.WrongBlobs;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -25,6 +28,8 @@ import org.slf4j.LoggerFactory;
 public final class Scrubs implements ScrubControl, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Scrubs.class);
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
+    /** Longer than the period of any schedule that is meant, with a pass over a large disk. */
+    private static final Duration OVERDUE = Duration.ofDays(180);
 
     private final Disks disks;
     private final DiskScrub.Surroundings around;
@@ -74,6 +79,13 @@ public final class Scrubs implements ScrubControl, AutoCloseable {
     /** Waits for no disk. */
     public List<WrongBlobs> wrongBlobs() {
         return scrubs.values().stream().flatMap(scrub -> scrub.wrongBlobs().stream()).toList();
+    }
+
+    /** A cron job that does not run tells nobody. Waits for no disk. */
+    public Optional<MetaRequest.NotScrubbed> overdue() {
+        Instant limit = around.clock().now().minus(OVERDUE);
+        List<Instant> since = scrubs.values().stream().flatMap(scrub -> scrub.unreadSince().stream()).filter(limit::isAfter).toList();
+        return since.stream().min(Instant::compareTo).map(oldest -> new MetaRequest.NotScrubbed(since.size(), oldest));
     }
 
     /** Of the store as it is open now; a disk that was opened anew begins with its note. */

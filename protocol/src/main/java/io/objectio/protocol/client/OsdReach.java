@@ -96,9 +96,9 @@ public final class OsdReach {
         up.forEach(this::call);
     }
 
-    /** Is it more than half of them? Then a balancer should send clients to another gateway. */
-    public synchronized boolean mostAreCutOff() {
-        return misses.values().stream().filter(count -> count >= MISSES).count() * 2 > misses.size();
+    /** Is it half of them, or more? Then a balancer should send clients to another gateway. */
+    public synchronized boolean halfAreCutOff() {
+        return !misses.isEmpty() && misses.values().stream().filter(count -> count >= MISSES).count() * 2 >= misses.size();
     }
 
     private synchronized List<OsdId> cutOffAmong(List<OsdRow> up) {

@@ -91,6 +91,9 @@ public sealed interface MetaRequest extends Message {
     /** Under the folder of the caller, a metadata node, which ends when none is left. */
     record SpaceRunsOut(long freeBytes) implements Notice {}
 
+    /** So many disks of the caller have not been read whole for half a year; one of them not since then, or since it was made then. */
+    record NotScrubbed(int disks, Instant since) implements Notice {}
+
     /** These OSDs are UP and do not answer the caller. Empty, once: all do again. */
     record CannotCall(List<OsdId> osds) implements Notice {
         public CannotCall { osds = List.copyOf(osds); }

@@ -67,6 +67,7 @@ final class MessageTypes {
     static final int CERTIFICATE_ENDS = 0x0368;
     static final int CANNOT_CALL = 0x0369;
     static final int SPACE_RUNS_OUT = 0x036a;
+    static final int NOT_SCRUBBED = 0x036b;
     static final int REPORT_FINDINGS = 0x0322;
 
     static final int INVITE = 0x0361;

@@ -12,6 +12,7 @@ import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.MetaRequest.CannotCall;
 import io.objectio.protocol.meta.MetaRequest.CertificateEnds;
+import io.objectio.protocol.meta.MetaRequest.NotScrubbed;
 import io.objectio.protocol.meta.MetaRequest.SpaceRunsOut;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaRequest.ByteRange;
@@ -44,6 +45,7 @@ final class MetaRequestCodec {
             case RenewSession _ -> MessageTypes.RENEW_SESSION;
             case CertificateEnds _ -> MessageTypes.CERTIFICATE_ENDS;
             case CannotCall _ -> MessageTypes.CANNOT_CALL;
+            case NotScrubbed _ -> MessageTypes.NOT_SCRUBBED;
             case SpaceRunsOut _ -> MessageTypes.SPACE_RUNS_OUT;
             case GetBucket _ -> MessageTypes.GET_BUCKET;
             case ListBuckets _ -> MessageTypes.LIST_BUCKETS;
@@ -74,6 +76,7 @@ final class MetaRequestCodec {
             }
             case RenewSession(var session) -> Fields.putSession(out, session);
             case CertificateEnds(var at) -> Fields.putInstant(out, at);
+            case NotScrubbed(var disks, var since) -> Fields.putInstant(out.i32(disks), since);
             case SpaceRunsOut(var freeBytes) -> out.i64(freeBytes);
             case CannotCall(var osds) -> out.list(osds, Fields::putOsd);
             case GetBucket(var name) -> out.text(name);
@@ -137,6 +140,7 @@ final class MetaRequestCodec {
             }
             case MessageTypes.RENEW_SESSION -> Optional.of(new RenewSession(Fields.getSession(in)));
             case MessageTypes.CERTIFICATE_ENDS -> Optional.of(new CertificateEnds(Fields.getInstant(in)));
+            case MessageTypes.NOT_SCRUBBED -> Optional.of(new NotScrubbed(in.i32(), Fields.getInstant(in)));
             case MessageTypes.SPACE_RUNS_OUT -> Optional.of(new SpaceRunsOut(in.i64()));
             case MessageTypes.CANNOT_CALL -> Optional.of(new CannotCall(in.list(Fields::getOsd)));
             case MessageTypes.GET_BUCKET -> Optional.of(new GetBucket(in.text()));

@@ -84,7 +84,7 @@ class OsdReachTest {
         failure = RpcException.Code.DEADLINE;
         rounds(5);
 
-        assertThat(reach.mostAreCutOff()).isFalse();
+        assertThat(reach.halfAreCutOff()).isFalse();
         assertThat(told).isEmpty();
     }
 
@@ -92,7 +92,7 @@ class OsdReachTest {
     void theLeaderIsToldInEveryRoundAndOnceWhenItIsOver() {
         answering.remove("osd2");
         rounds(4);
-        assertThat(reach.mostAreCutOff()).isFalse();
+        assertThat(reach.halfAreCutOff()).isFalse();
         answering.put("osd2", "osd2");
         rounds(4);
 
@@ -100,16 +100,17 @@ class OsdReachTest {
     }
 
     @Test
-    @DisplayName("S55: a gateway that cannot call most OSDs cannot serve, unless they are DOWN for all")
-    void mostAreCutOff() {
-        answering.remove("osd2");
+    @DisplayName("S55: a gateway that cannot call half of the OSDs cannot serve, unless they are DOWN for all")
+    void halfAreCutOff() {
+        assertThat(reach.halfAreCutOff()).as("before it knows any").isFalse();
+        names = List.of("osd1", "osd3");
         answering.put("osd3", "osd1");
         rounds(3);
-        assertThat(reach.mostAreCutOff()).isTrue();
+        assertThat(reach.halfAreCutOff()).isTrue();
 
         down = Set.of("osd2", "osd3");
         rounds(1);
-        assertThat(reach.mostAreCutOff()).isFalse();
+        assertThat(reach.halfAreCutOff()).isFalse();
         assertThat(told).isEmpty();
     }
 
