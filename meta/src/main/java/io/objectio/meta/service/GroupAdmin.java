@@ -75,10 +75,7 @@ final class GroupAdmin {
             case AdminRequest.AddPeer(var address) -> addPeer(address);
             case AdminRequest.RemovePeer remove -> removePeer(remove);
             case AdminRequest.TestPartition cut -> cut(cut, false);
-            case AdminRequest.TransferLeader(var to) -> {
-                metaLog.member().transferLeadership(to).join();
-                yield new AdminResponse.GroupChanged(true, to.map(node -> node + " leads").orElse("another member leads"));
-            }
+            case AdminRequest.TransferLeader(var to) -> new HandOver(() -> handOver(to), metaLog.member()::status, this::pause).to(to);
         };
     }
 
@@ -158,6 +155,11 @@ final class GroupAdmin {
                     .orElseGet(() -> removeHere(request.node()));
         }
         return answer;
+    }
+
+    private Optional<MetaResponse> handOver(Optional<NodeId> to) {
+        return metaLog.member().transferLeadership(to).<Optional<MetaResponse>>thenApply(_ -> Optional.empty())
+                .exceptionally(failure -> Optional.of(MetaLog.failure(failure, true))).join();
     }
 
     private Message removeHere(NodeId node) {
