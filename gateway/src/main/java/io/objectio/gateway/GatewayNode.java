@@ -1,5 +1,6 @@
 package io.objectio.gateway;
 
+import io.objectio.protocol.client.MetaChannel;
 import io.objectio.codec.ErasureCodecs;
 import io.objectio.common.buffer.BufferRegion;
 import io.objectio.common.cluster.ClusterMap;
@@ -78,7 +79,7 @@ public final class GatewayNode implements AutoCloseable {
         SessionMetaClient meta = new SessionMetaClient(rpc, metaAddresses, node, ticker);
         OsdClient osds = new OsdClient(rpc, meta::map, ticker);
         OsdReach reach = OsdReach.ofGateway(rpc, meta::map, metaAddresses);
-        LoggedFindings findings = new LoggedFindings();
+        LoggedFindings findings = new LoggedFindings(clock);
         FindingReporter reporter = new FindingReporter(findings, meta, scheduler);
         GatewayMetrics gatewayMetrics = new GatewayMetrics(metrics, findings);
         StripedObjectWriter writer = new StripedObjectWriter(meta, osds, codecs, StripeMemory.standard(WRITE_STRIPES), WriteLimits.DEFAULT,
@@ -94,9 +95,15 @@ public final class GatewayNode implements AutoCloseable {
                 server.cutOffStalled();
             }
         });
+        GatewayNotices notices = new GatewayNotices(tls, findings, clock);
+        MetaChannel leader = new MetaChannel(rpc, metaAddresses);
+        Scheduler.Cancellable telling = scheduler.repeat(MetaRequest.Notice.EVERY, () -> {
+            reach.round();
+            notices.due().forEach(leader::tell);
+        });
         GatewayNode gateway = new GatewayNode(meta, writer, server, reporter,
                 new SparseBlobs(meta, reader, writer, ticker, scheduler, random), reach,
-                List.of(stalledClients, scheduler.repeat(MetaRequest.Notice.EVERY, reach::round)), tls, ticker);
+                List.of(stalledClients, telling), tls, ticker);
         try {
             meta.start();
             server.start();

@@ -84,7 +84,8 @@ public final class OsdMain {
                     node.ticker(), node.random(), ReadMemory.standard(), new SpaceLedger());
             OsdNode osd = node.resources().add("osd",
                     new OsdNode(settings, node.rpc(), opener,
-                            new OsdNode.Healing(codecs::codec, RebuildMemory.standard(host.processors()), config.scrub().settings(),
+                            new OsdNode.Healing(codecs::codec, RebuildMemory.standard(Runtime.getRuntime().availableProcessors()),
+                                    config.scrub().settings(),
                                     config.slowDisk().limits(),
                                     new OsdMetrics(node.metrics()), node.clock()),
                             node.ticker(),

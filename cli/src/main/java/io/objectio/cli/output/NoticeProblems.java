@@ -1,5 +1,6 @@
 package io.objectio.cli.output;
 
+import java.time.temporal.ChronoUnit;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminResponse.ClusterStatus;
 import io.objectio.protocol.admin.AdminResponse.Noticed;
@@ -22,6 +23,16 @@ final class NoticeProblems {
             case MetaRequest.CertificateEnds(var at) -> new Problem(false,
                     "The certificate of " + one.node() + " is valid until " + at + "; after that it can make no connection.",
                     "objectio-cli cluster init as at first, then copy each NODE.pem to its host: docs/operations.md, Certificates");
+            case MetaRequest.HttpsEnds(var at, var ended) -> new Problem(ended,
+                    "The https certificate of " + one.node()
+                            + (ended
+                                    ? " ended at " + at + ": S3 clients refuse it."
+                                    : " is valid until " + at + "; after that S3 clients refuse it."),
+                    "put a new one into its files, which needs no restart; if that was done, the gateway's log says why it was not taken");
+            case MetaRequest.WrongBlobRead(var at) -> new Problem(false,
+                    one.node() + " broke a read off at " + at.truncatedTo(ChronoUnit.SECONDS)
+                            + ": sound shards gave other bytes than were written, which no repair can mend.",
+                    "its log names the object (look for 'plain CRC'): upload that again, keep the log, and test the gateways' memory; shown for a day");
             case MetaRequest.NotScrubbed(var disks, var since) -> new Problem(false,
                     "No scrub has read " + Units.counted(disks, "disk") + " of " + one.node() + " whole for half a year (since "
                             + LocalDate.ofInstant(since, ZoneOffset.UTC) + "): rot goes unnoticed there.",

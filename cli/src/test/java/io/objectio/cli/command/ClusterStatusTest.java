@@ -336,4 +336,16 @@ class ClusterStatusTest {
         status(new AdminResponse.ClusterStatus("0123", allUp(), eightDisks(DiskState.HEALTHY), meta, 16, 16, 0, 3, 1234, 1000,
                 List.of(1500L, 0L, 0L), 0, false, Optional.empty(), false, 0, 0, Map.of(), AdminResponse.Alarms.NONE));
     }
+
+    @Test
+    void whatOnlyTheClientsOfAGatewayMeetIsNotWell() {
+        Instant at = Instant.parse("2032-01-02T03:04:05Z");
+
+        assertThat(statusWhere(Role.GATEWAY, "gateway2", new MetaRequest.HttpsEnds(at, false))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "https certificate of gateway2 is valid until 2032-01-02T03:04:05Z");
+        assertThat(statusWhere(Role.GATEWAY, "gateway2", new MetaRequest.HttpsEnds(at, true))).isEqualTo(8);
+        assertThat(console.out).contains("RED", "of gateway2 ended at 2032-01-02T03:04:05Z");
+        assertThat(statusWhere(Role.GATEWAY, "gateway2", new MetaRequest.WrongBlobRead(at.plusMillis(7)))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "gateway2 broke a read off at 2032-01-02T03:04:05Z", "plain CRC");
+    }
 }

@@ -43,11 +43,12 @@ import org.slf4j.LoggerFactory;
 public final class TlsCertificates implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TlsCertificates.class);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    private static final Duration MONTH = Duration.ofDays(30);
     /** Sessions that old clients may resume; newer ones keep their own in a ticket. */
     private static final int SESSIONS = 2048;
     private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
-    private record Shown(SslContext context, Instant expires) {}
+    private record Shown(SslContext context, Instant expires, Instant overdue) {}
 
     private final TlsFiles files;
     private final Clock clock;
@@ -130,6 +131,17 @@ public final class TlsCertificates implements AutoCloseable {
     /** When the certificate in use ends. */
     public Instant expires() { return shown.expires(); }
 
+    /** Should the certificate in use have been replaced by now? Also after its end. */
+    public boolean endsSoon(Instant now) {
+        return now.isAfter(shown.overdue());
+    }
+
+    /** For the last tenth of its life, a month at most: certificates of days or weeks are renewed by programs, well before that. */
+    static Instant overdue(Instant from, Instant until) {
+        Duration tenth = Duration.between(from, until).dividedBy(10);
+        return until.minus(tenth.compareTo(MONTH) < 0 ? tenth : MONTH);
+    }
+
     /** Certificates that were replaced while serving. */
     public long reloads() { return reloads.sum(); }
 
@@ -150,7 +162,7 @@ public final class TlsCertificates implements AutoCloseable {
                 .applicationProtocolConfig(new ApplicationProtocolConfig(Protocol.ALPN, SelectorFailureBehavior.NO_ADVERTISE,
                         SelectedListenerFailureBehavior.ACCEPT, "http/1.1"))
                 .build();
-        return new Shown(context, identity.expires());
+        return new Shown(context, identity.expires(), overdue(identity.certificate().getNotBefore().toInstant(), identity.expires()));
     }
 
     private static byte[] contents(TlsFiles files) throws IOException {

@@ -1,5 +1,8 @@
 package io.objectio.gateway.read;
 
+import io.objectio.common.time.Clock;
+import java.util.Optional;
+import java.time.Instant;
 import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
@@ -14,6 +17,10 @@ public final class LoggedFindings implements Findings {
     private final LongAdder corrupt = new LongAdder();
     private final LongAdder missing = new LongAdder();
     private final LongAdder wrongBlobs = new LongAdder();
+    private final Clock clock;
+    private volatile Optional<Instant> lastWrongBlob = Optional.empty();
+
+    public LoggedFindings(Clock clock) { this.clock = clock; }
 
     @Override
     public void corrupt(ShardId shard, DiskId disk) {
@@ -30,6 +37,7 @@ public final class LoggedFindings implements Findings {
     @Override
     public void wrongBlob(BlobId blob, int expectedCrc, int actualCrc) {
         wrongBlobs.increment();
+        lastWrongBlob = Optional.of(clock.now());
         log.error("blob decodes to wrong bytes blob={} expectedCrc={} actualCrc={}", blob, Integer.toHexString(expectedCrc),
                 Integer.toHexString(actualCrc));
     }
@@ -39,4 +47,6 @@ public final class LoggedFindings implements Findings {
     public long missingCount() { return missing.sum(); }
 
     public long wrongBlobCount() { return wrongBlobs.sum(); }
+
+    public Optional<Instant> lastWrongBlob() { return lastWrongBlob; }
 }

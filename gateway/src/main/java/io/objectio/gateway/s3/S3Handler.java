@@ -1,5 +1,6 @@
 package io.objectio.gateway.s3;
 
+import io.objectio.gateway.http.PercentCoding;
 import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
@@ -131,7 +132,9 @@ public final class S3Handler implements RequestHandler {
         progress.code = error.error().code();
         if (error.error().status() >= 500 && error.error() != S3Error.NOT_IMPLEMENTED) {
             // The code is in the format, so that a flood of one hides no other.
-            limited.warn("request not served request={} operation={} code=" + progress.code + " cause={}", request.id(), progress.operation,
+            limited.warn("request not served request={} operation={} code=" + progress.code + " resource={} cause={}", request.id(),
+                    progress.operation,
+                    PercentCoding.encode(progress.resource, true),
                     error.getCause() == null ? error.text() : error.getCause().toString());
         }
         if (response.begun()) {

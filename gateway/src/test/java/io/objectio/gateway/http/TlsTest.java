@@ -236,4 +236,11 @@ class TlsTest {
             assertThat(shownBy(socket).getSubjectX500Principal().getName()).isEqualTo("CN=first");
         }
     }
+
+    @Test
+    void aCertificateOfSixDaysIsNotOverdueFromItsFirst() {
+        Instant from = Instant.parse("2027-01-01T00:00:00Z");
+
+        assertThat(TlsCertificates.overdue(from, Instant.parse("2027-01-07T00:00:00Z"))).isEqualTo("2027-01-06T09:36:00Z");
+    }
 }

@@ -51,7 +51,7 @@ final class DataPath implements AutoCloseable {
 
     final MemoryMeta meta;
     final Map<DiskId, MemoryOsd> osds = new HashMap<>();
-    final LoggedFindings findings = new LoggedFindings();
+    final LoggedFindings findings = new LoggedFindings(Clock.system());
     final StripeMemory memory;
     final BufferRegion decodeMemory = new BufferRegion(8 << 20);
     final OsdClient client;

@@ -1,5 +1,11 @@
 package io.objectio.it.fault;
 
+import io.objectio.it.cluster.OperatorCli;
+import io.objectio.common.time.RandomSource;
+import io.objectio.common.time.Clock;
+import io.objectio.common.tls.ServerIdentity;
+import io.objectio.common.tls.NodeName;
+import io.objectio.common.tls.ClusterAuthority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -43,10 +49,15 @@ class ClusterSurvivesIT {
 
     @Test
     void goesOnWithoutItsLeaderAndReadsWithoutAnOsd() throws Exception {
-        try (DevClusterProcess cluster = DevClusterProcess.start(directory.resolve("cluster"), 2, "--meta", "3", "--osd", "3", "--disks",
+        Path data = Files.createDirectory(directory.resolve("cluster"));
+        ClusterAuthority yearsAgo = new ClusterAuthority(data.resolve("ca.pem"),
+                () -> Clock.system().now().minus(Duration.ofDays(5 * 365 - 9)), RandomSource.secure());
+        Files.writeString(data.resolve("ca.crt"), yearsAgo.certificate());
+        try (DevClusterProcess cluster = DevClusterProcess.start(data, 2, "--meta", "3", "--osd", "3", "--disks",
                 "2", "--repair", "0");
                 S3Client one = cluster.client(0);
                 S3Client two = cluster.client(1)) {
+            replaceCertificate(data.resolve("osd1/osd1.pem"), yearsAgo);
             one.createBucket(request -> request.bucket(BUCKET));
             for (int i = 0; i < 8; i++) {
                 put(one, "before/" + i);
@@ -84,6 +95,9 @@ class ClusterSurvivesIT {
             cluster.start(leader);
             cluster.awaitCaughtUp(leader);
 
+            await("the new leader has heard of osd1's old certificate",
+                    () -> OperatorCli.run(data, "cluster", "status").out().contains("The certificate of osd1 is valid until"));
+
             cluster.kill("osd2");
             readsEverything(one);
             readsEverything(two);
@@ -91,6 +105,10 @@ class ClusterSurvivesIT {
         }
         assertThat(ProcessHandle.allProcesses().filter(process -> process.info().commandLine().orElse("").contains(directory.toString())))
                 .as("processes that were left behind").isEmpty();
+    }
+
+    private static void replaceCertificate(Path file, ClusterAuthority by) throws IOException {
+        Files.writeString(file, by.newNode(NodeName.of(ServerIdentity.read(file, file).certificate()).orElseThrow()));
     }
 
     /** But for those of https, standalone and repair managers, none of which is here. */

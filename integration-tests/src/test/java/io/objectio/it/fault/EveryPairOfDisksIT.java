@@ -88,6 +88,7 @@ class EveryPairOfDisksIT {
                     .until(() -> OperatorCli.run(store, "osd", "disk-status").out().split("AWAY", -1).length == 3);
             readEverything(client, objects, "written with disk 3 away, read with disks 3 and 5 away");
             assertThat(Clients.putStatus(client, "degraded", "two-away", new byte[10_000])).isEqualTo(503);
+            await().atMost(Duration.ofSeconds(10)).until(() -> store.text().contains(" resource=/degraded/two-away cause="));
             assertThat(client.listObjectsV2(request -> request.bucket("degraded")).keyCount()).isEqualTo(301);
             SideBySide.each(objects.keySet(), key -> client.deleteObject(request -> request.bucket("degraded").key(key)));
             assertThat(client.listObjectsV2(request -> request.bucket("degraded")).keyCount()).as("deleting needs no disk").isZero();

@@ -1,5 +1,8 @@
 package io.objectio.it.s3;
 
+import io.objectio.common.time.RandomSource;
+import io.objectio.common.time.Clock;
+import io.objectio.common.tls.LocalAuthority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -103,8 +106,8 @@ class TlsIT {
 
     @Test
     void certificateOfTheOperatorIsReplacedWithoutARestartAndABadOneIsNotTaken() throws Exception {
-        Path first = certificate("first");
-        Path second = certificate("second");
+        Path first = certificate("first", Duration.ofDays(350));
+        Path second = certificate("second", Duration.ZERO);
         Path shown = folder.resolve("shown.pem");
         Files.copy(first, shown);
         try (StandaloneProcess store = StandaloneProcess.start(data(), "--tls-cert", shown.toString(), "--tls-key", shown.toString());
@@ -114,6 +117,8 @@ class TlsIT {
             Files.writeString(shown, "half a cert");
             await().atMost(Duration.ofSeconds(30)).until(() -> store.text().contains("tls certificate not replaced"));
             assertThat(shown(store.endpoint(), first).getSerialNumber()).isEqualTo(before);
+            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(OperatorCli.run(store, "cluster", "status").out())
+                    .contains("YELLOW", "The https certificate of"));
             Files.copy(second, shown, StandardCopyOption.REPLACE_EXISTING);
             await().atMost(Duration.ofSeconds(30)).until(() -> store.text().contains("tls certificate replaced"));
             assertThat(shown(store.endpoint(), second).getSerialNumber()).isNotEqualTo(before);
@@ -121,9 +126,8 @@ class TlsIT {
         }
     }
 
-    private Path certificate(String name) throws Exception {
-        io.objectio.common.tls.LocalAuthority authority = new io.objectio.common.tls.LocalAuthority(folder.resolve(name),
-                io.objectio.common.time.Clock.system(), io.objectio.common.time.RandomSource.secure());
+    private Path certificate(String name, Duration age) throws Exception {
+        LocalAuthority authority = new LocalAuthority(folder.resolve(name), () -> Clock.system().now().minus(age), RandomSource.secure());
         authority.ensure(List.of("localhost"), List.of(InetAddress.getLoopbackAddress()));
         return authority.serverFile();
     }

@@ -1,5 +1,6 @@
 package io.objectio.it.simulation;
 
+import java.time.Instant;
 import io.objectio.codec.ErasureCodecs;
 import io.objectio.common.buffer.BufferPool;
 import io.objectio.common.buffer.BufferRegion;
@@ -88,7 +89,7 @@ final class SimGateway implements WriteDriver.Surroundings, MetaClient {
                 Duration.ofMillis(4));
         this.osds = new OsdClient(rpc, () -> this.map, time);
         this.chooser = new PgChooser(random);
-        this.reader = new ShardedObjectReader(this, osds, codecs, decodeMemory, new LoggedFindings(),
+        this.reader = new ShardedObjectReader(this, osds, codecs, decodeMemory, new LoggedFindings(() -> Instant.EPOCH),
                 new ReadLimits(2, 1 << 20, 16 << 20, Duration.ofSeconds(1), Duration.ofMillis(100), Duration.ofMillis(1)), time, time,
                 pump::accept);
         this.rebuilder = new ShardRebuilder(this, osds, codecs, memory, limits, time, pump::accept);

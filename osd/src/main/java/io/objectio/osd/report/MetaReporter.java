@@ -183,9 +183,7 @@ public final class MetaReporter implements AutoCloseable {
     }
 
     /** Once; the channel logs a failure. */
-    public void tell(MetaRequest.Notice notice) {
-        var _ = meta.ask(notice, MetaResponse.Noted.class, timings.callDeadline());
-    }
+    public void tell(MetaRequest.Notice notice) { meta.tell(notice); }
 
     /** Asks repair to look at them; fails where meta does not answer. */
     public CompletableFuture<MetaResponse.FindingsTaken> doubt(DiskId disk, List<ShardId> shards) {

@@ -116,6 +116,11 @@ public final class MetaChannel {
                         && (error == MetaError.NOT_LEADER || error == MetaError.NO_QUORUM));
     }
 
+    /** A failure is only logged: a notice is sent again for as long as it is true. */
+    public void tell(MetaRequest.Notice notice) {
+        var _ = ask(notice, MetaResponse.Noted.class, MetaRequest.Notice.EVERY);
+    }
+
     /** The answer of apply to a change that is idempotent by itself. */
     public CompletableFuture<MutationAnswer> submit(Mutation mutation, Duration deadline) {
         return ask(new MetaRequest.Submit(SessionId.NONE, 0, 0, mutation), MetaResponse.Submitted.class, deadline)

@@ -89,8 +89,7 @@ public final class OsdReach {
         List<OsdRow> up = whom.get();
         List<OsdId> cut = cutOffAmong(up);
         if (!cut.isEmpty() || !told.isEmpty()) {
-            // The channel logs a failure; the leader forgets what is not said again.
-            var _ = meta.ask(new MetaRequest.CannotCall(cut), MetaResponse.Noted.class, DEADLINE);
+            meta.tell(new MetaRequest.CannotCall(cut));
         }
         told = cut;
         up.forEach(this::call);

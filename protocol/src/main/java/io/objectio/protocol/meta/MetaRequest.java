@@ -88,6 +88,12 @@ public sealed interface MetaRequest extends Message {
     /** The caller's own certificate ends soon, or has ended. */
     record CertificateEnds(Instant at) implements Notice {}
 
+    /** The certificate that the caller, a gateway, shows to S3 clients. ended: by the caller's clock. */
+    record HttpsEnds(Instant at, boolean ended) implements Notice {}
+
+    /** The caller, a gateway, last broke a read off then, as sound shards gave other bytes than were committed. */
+    record WrongBlobRead(Instant at) implements Notice {}
+
     /** Under the folder of the caller, a metadata node, which ends when none is left. */
     record SpaceRunsOut(long freeBytes) implements Notice {}
 

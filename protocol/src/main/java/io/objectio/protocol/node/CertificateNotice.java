@@ -4,7 +4,6 @@ import io.objectio.common.time.Clock;
 import io.objectio.common.tls.NodeTls;
 import io.objectio.protocol.client.MetaChannel;
 import io.objectio.protocol.meta.MetaRequest;
-import io.objectio.protocol.meta.MetaResponse;
 import java.time.Duration;
 import java.time.Instant;
 import org.slf4j.Logger;
@@ -42,7 +41,6 @@ final class CertificateNotice implements Runnable {
             log.warn("this node's certificate is valid until={} and no connection can be made after that;"
                     + " make new ones with 'objectio-cli cluster init'", end);
         }
-        // The channel logs a failure, and the next run asks again.
-        var _ = meta.ask(new MetaRequest.CertificateEnds(end), MetaResponse.Noted.class, MetaRequest.Notice.EVERY);
+        meta.tell(new MetaRequest.CertificateEnds(end));
     }
 }

@@ -68,6 +68,8 @@ final class MessageTypes {
     static final int CANNOT_CALL = 0x0369;
     static final int SPACE_RUNS_OUT = 0x036a;
     static final int NOT_SCRUBBED = 0x036b;
+    static final int HTTPS_ENDS = 0x036c;
+    static final int WRONG_BLOB_READ = 0x036d;
     static final int REPORT_FINDINGS = 0x0322;
 
     static final int INVITE = 0x0361;

@@ -1,5 +1,7 @@
 package io.objectio.protocol.wire;
 
+import io.objectio.protocol.meta.MetaRequest.WrongBlobRead;
+import io.objectio.protocol.meta.MetaRequest.HttpsEnds;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.AccountId;
 import io.objectio.common.id.BucketId;
@@ -44,6 +46,8 @@ final class MetaRequestCodec {
             case Submit _ -> MessageTypes.SUBMIT;
             case RenewSession _ -> MessageTypes.RENEW_SESSION;
             case CertificateEnds _ -> MessageTypes.CERTIFICATE_ENDS;
+            case HttpsEnds _ -> MessageTypes.HTTPS_ENDS;
+            case WrongBlobRead _ -> MessageTypes.WRONG_BLOB_READ;
             case CannotCall _ -> MessageTypes.CANNOT_CALL;
             case NotScrubbed _ -> MessageTypes.NOT_SCRUBBED;
             case SpaceRunsOut _ -> MessageTypes.SPACE_RUNS_OUT;
@@ -77,6 +81,11 @@ final class MetaRequestCodec {
             case RenewSession(var session) -> Fields.putSession(out, session);
             case CertificateEnds(var at) -> Fields.putInstant(out, at);
             case NotScrubbed(var disks, var since) -> Fields.putInstant(out.i32(disks), since);
+            case HttpsEnds(var at, var ended) -> {
+                Fields.putInstant(out, at);
+                out.bool(ended);
+            }
+            case WrongBlobRead(var at) -> Fields.putInstant(out, at);
             case SpaceRunsOut(var freeBytes) -> out.i64(freeBytes);
             case CannotCall(var osds) -> out.list(osds, Fields::putOsd);
             case GetBucket(var name) -> out.text(name);
@@ -141,6 +150,8 @@ final class MetaRequestCodec {
             case MessageTypes.RENEW_SESSION -> Optional.of(new RenewSession(Fields.getSession(in)));
             case MessageTypes.CERTIFICATE_ENDS -> Optional.of(new CertificateEnds(Fields.getInstant(in)));
             case MessageTypes.NOT_SCRUBBED -> Optional.of(new NotScrubbed(in.i32(), Fields.getInstant(in)));
+            case MessageTypes.HTTPS_ENDS -> Optional.of(new HttpsEnds(Fields.getInstant(in), in.bool()));
+            case MessageTypes.WRONG_BLOB_READ -> Optional.of(new WrongBlobRead(Fields.getInstant(in)));
             case MessageTypes.SPACE_RUNS_OUT -> Optional.of(new SpaceRunsOut(in.i64()));
             case MessageTypes.CANNOT_CALL -> Optional.of(new CannotCall(in.list(Fields::getOsd)));
             case MessageTypes.GET_BUCKET -> Optional.of(new GetBucket(in.text()));
