@@ -1,5 +1,7 @@
 package io.objectio.it.convergence;
 
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
@@ -14,13 +16,16 @@ class ConvergenceTest {
     @Test
     @DisplayName("D6, D20: healing comes to rest, has made all that can be made, and tells the true counts")
     void healsAllThatCanBeHealed() {
+        Queue<Throwable> failed = new ConcurrentLinkedQueue<>();
         long made = LongStream.range(FIRST, FIRST + SEEDS).parallel().map(seed -> {
             try {
                 return new Convergence(seed).run();
             } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+                failed.add(new AssertionError("seed " + seed + ": " + e.getMessage(), e));
+                return 0;
             }
         }).sum();
+        assertThat(failed).as("%d seeds have failed", failed.size()).isEmpty();
         assertThat(made).as("shards that repair has made").isGreaterThan(100L * (SEEDS - 1));
     }
 }

@@ -22,7 +22,6 @@ import io.objectio.repair.plan.BlobPlan;
 import io.objectio.repair.plan.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,7 +33,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -55,6 +53,12 @@ final class Rebuilding {
      */
     record Made(Outcome outcome, Supplier<List<Integer>> sources, List<Finding> damaged, Set<DiskId> silent) {
         Made(Outcome outcome) { this(outcome, List::of, List.of(), Set.of()); }
+
+        /** What counts after another OSD has tried too. Of two tries in vain, that to which more sources have answered. */
+        Made after(Made next) {
+            boolean bothInVain = outcome instanceof Outcome.Unrepairable && next.outcome instanceof Outcome.Unrepairable;
+            return bothInVain && silent.size() <= next.silent.size() ? this : next;
+        }
     }
 
     /** maker: whose OSD makes the shards, for itself and for others; bytes: to be written to each disk. */
@@ -100,7 +104,7 @@ final class Rebuilding {
         cutOff.clear();
         Map<ShardId, Made> made = ask(plans, detours::maker, scheme, endangered);
         for (List<BlobPlan> again : cutOff.stream().collect(Collectors.groupingBy(plan -> plan.firstTarget().address())).values()) {
-            made.putAll(byDetour(again, scheme, endangered));
+            byDetour(again, scheme, endangered).forEach((shard, one) -> made.merge(shard, one, Made::after));
         }
         countUnrepairable(made);
         return made;
@@ -146,7 +150,7 @@ final class Rebuilding {
             }
             made.forEach((shard, one) -> {
                 if (one.outcome() instanceof Outcome.Unrepairable) {
-                    lacking.merge(shard, one, BinaryOperator.minBy(Comparator.comparingInt(tried -> tried.silent().size())));
+                    lacking.merge(shard, one, Made::after);
                 }
             });
         }

@@ -181,6 +181,21 @@ class HeldUpMoveTest {
         assertThat(cluster.moved()).isTrue();
     }
 
+    @Test
+    @DisplayName("R25: nor does one that was also tried by OSDs which reach fewer sources than its target's")
+    void aCutBetweenTwoOthersDoesNotHoldTheCursorUp() throws Exception {
+        cluster.blobBytes = 1 << 30;
+        cluster.lose(3, 7);
+        cluster.states.put(4, DiskState.FAILED);
+        IntStream.rangeClosed(1, BLOBS).forEach(counter -> cluster.spoil(counter, 3));
+        cluster.cut.addAll(List.of("osd1", "osd3"));
+        cluster.on(disk(1)).remove(new ShardId(PG, blob(1), 0));
+
+        move();
+
+        assertThat(cluster.lacking()).filteredOn(shard -> shard.index() == 2).containsExactly(new ShardId(PG, blob(1), 2));
+    }
+
     private void neverWritten(int counter) {
         cluster.on(disk(1)).remove(new ShardId(PG, blob(counter), 0));
         cluster.blobs.get(blob(counter)).put(0, Optional.empty());
