@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import java.nio.file.NoSuchFileException;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.FaultHandler;
 import io.objectio.common.lifecycle.HaltingFaultHandler;
@@ -24,7 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +47,11 @@ final class MetadataMember {
     /** folderKey: device and inode of the folder in which it was started. */
     private record Running(MetaNode node, Resources resources, Optional<Object> folderKey) {}
 
+    /** WAS_AWAY: it has ended for a file that was gone with its whole folder, and has lost nothing by that. */
+    private enum Health {
+        WELL, WAS_AWAY, FAILED
+    }
+
     private final NodeId node;
     private final int raftPort;
     private final Surroundings around;
@@ -54,7 +60,7 @@ final class MetadataMember {
     private volatile Path folder;
     private volatile Optional<Running> running = Optional.empty();
     /** One for each start: what was left behind on a hung disk may fail much later. */
-    private volatile AtomicBoolean faulty = new AtomicBoolean();
+    private volatile AtomicReference<Health> health = new AtomicReference<>(Health.WELL);
 
     /** The only one: a fault ends the process, as the names are out of reach with it. */
     static MetadataMember alone(NodeId node, int raftPort, Path folder, Surroundings around) {
@@ -75,10 +81,13 @@ final class MetadataMember {
         this.faults = Optional.ofNullable(faults);
     }
 
-    private FaultHandler noting(AtomicBoolean failed, Path where) {
+    private FaultHandler noting(AtomicReference<Health> ofThisStart, Path where) {
         return (what, cause) -> {
-            log.error("a metadata member has failed and is going to be stopped node={} folder={} cause={}", node, where, what, cause);
-            failed.set(true);
+            boolean away = cause.getCause() instanceof NoSuchFileException && !RaftMember.inUse(where);
+            ofThisStart.compareAndSet(Health.WELL, away ? Health.WAS_AWAY : Health.FAILED);
+            if (ofThisStart.get() == Health.FAILED) {
+                log.error("a metadata member has failed and is going to be stopped node={} folder={} cause={}", node, where, what, cause);
+            }
             onFault.run();
         };
     }
@@ -94,14 +103,14 @@ final class MetadataMember {
 
     /** Has it failed since it was started, or is this life of it none of the group's? */
     boolean isFaulty() {
-        return faulty.get() || running().filter(made -> !made.isMember() || made.isRemoved()).isPresent();
+        return health.get() == Health.FAILED || running().filter(made -> !made.isMember() || made.isRemoved()).isPresent();
     }
 
     boolean isWell() { return works() && !isFaulty(); }
 
     /** In the group or not. Not where another disk has taken the path: the member would go on among that one's files. */
     boolean works() {
-        return running.filter(now -> now.folderKey().equals(folderKey())).isPresent() && !faulty.get() && isThere();
+        return running.filter(now -> now.folderKey().equals(folderKey())).isPresent() && health.get() == Health.WELL && isThere();
     }
 
     private Optional<Object> folderKey() {
@@ -120,13 +129,13 @@ final class MetadataMember {
     MetaNode start(MetaConfig config) throws StartRefused, IOException, InterruptedException {
         Resources resources = new Resources();
         boolean started = false;
-        faulty = new AtomicBoolean();
+        health = new AtomicReference<>(Health.WELL);
         folder = config.directory();
         try {
             Rpc rpc = resources.add("rpc of " + node, around.rpc(node));
             MetaNode made = new MetaNode(config,
                     new MetaService.Surroundings(rpc, around.clock(), around.ticker(), around.scheduler(), around.random(),
-                            faults.orElse(noting(faulty, folder)), around.disks()::needed));
+                            faults.orElse(noting(health, folder)), around.disks()::needed));
             made.start();
             resources.add("metadata node", made);
             ExecutorService executor = resources.add(node + " executor",

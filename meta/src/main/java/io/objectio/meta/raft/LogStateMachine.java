@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import org.apache.ratis.util.function.CheckedRunnable;
 import io.objectio.common.lifecycle.FaultHandler;
 import java.io.File;
 import java.io.IOException;
@@ -66,6 +67,7 @@ final class LogStateMachine<R> extends BaseStateMachine {
     private final Progress progress;
     private volatile long handedOver;
     private volatile LongConsumer beforeSync = _ -> {};
+    private volatile CheckedRunnable<IOException> logCheck = () -> {};
     private volatile Runnable beforeLogCloses = () -> {};
     private volatile Optional<Checkpoints.Checkpoint> latest;
 
@@ -201,8 +203,19 @@ final class LogStateMachine<R> extends BaseStateMachine {
         beforeSync = beforeSync.andThen(listener);
     }
 
+    /** Runs before each sync, as {@link #beforeSync} does; what it throws fails the log. */
+    void checkLog(CheckedRunnable<IOException> check) {
+        logCheck = check;
+    }
+
     @Override
     public CompletableFuture<Void> flush(long index) {
+        try {
+            logCheck.run();
+        } catch (IOException e) {
+            // For Ratis a failed write: nothing is acknowledged from here on, and notifyLogFailed follows.
+            return CompletableFuture.failedFuture(e);
+        }
         beforeSync.accept(index);
         return CompletableFuture.completedFuture(null);
     }

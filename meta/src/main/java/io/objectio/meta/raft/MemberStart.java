@@ -177,6 +177,8 @@ final class MemberStart<R> {
                 }
                 guardWatch.syncs(index);
             });
+            OpenSegment segment = new OpenSegment(folder.groupFolder(self.group()));
+            machine.checkLog(() -> segment.check(division.getRaftLog()));
             machine.beforeLogCloses(() -> CacheEviction.end(division.getRaftLog()));
             try {
                 RatisExits.start(server);

@@ -1,0 +1,96 @@
+package io.objectio.meta.raft;
+
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
+
+/**
+ * The file to which Ratis appends. Where somebody has removed it, or put a copy of it or of the whole folder in its place, writes and syncs succeed and the next
+ * start finds none of them. So each sync first looks whether the path still leads to it, with one call to the disk.
+ *
+ * <p>Names do not tell such a change from Ratis' own, which makes a segment of the same name after a truncation. Its private stream does. Only the thread that writes the log.
+ */
+final class OpenSegment {
+    private static final Pattern NAME = Pattern.compile("log_inprogress_\\d+");
+    private static final Field WORKER = field(SegmentedRaftLog.class, "fileLogWorker");
+    private static final Field STREAM = field(WORKER.getType(), "out");
+
+    private record Seen(Object stream, Path file, BasicFileAttributes attributes) {}
+
+    private final Path group;
+    private final BasicFileAttributes groupAtStart;
+    private Optional<Seen> seen = Optional.empty();
+
+    /** group: Ratis' folder, before it opens the log. */
+    OpenSegment(Path group) throws IOException {
+        this.group = group;
+        this.groupAtStart = attributes(group);
+    }
+
+    /** Throws if what is written to the log now would not be found under its path. */
+    void check(RaftLog log) throws IOException {
+        Object stream = stream(log);
+        Optional<Seen> before = seen.filter(last -> last.stream().equals(stream));
+        Path file = before.map(Seen::file).orElseGet(() -> fileOf(stream));
+        BasicFileAttributes now = attributes(file);
+        if (before.isEmpty()) {
+            refuseUnless(same(groupAtStart, attributes(group)), group);
+        } else {
+            refuseUnless(same(before.get().attributes(), now), file);
+        }
+        seen = Optional.of(new Seen(stream, file, now));
+    }
+
+    private static void refuseUnless(boolean asBefore, Path path) throws IOException {
+        if (!asBefore) {
+            throw new IOException(path + " was replaced while it was in use; stop a metadata node before its files are moved");
+        }
+    }
+
+    private static boolean same(BasicFileAttributes one, BasicFileAttributes other) {
+        return Objects.equals(one.fileKey(), other.fileKey());
+    }
+
+    private static BasicFileAttributes attributes(Path path) throws IOException {
+        try {
+            return Files.readAttributes(path, BasicFileAttributes.class);
+        } catch (NoSuchFileException e) {
+            throw new IOException(path + " was removed or moved while it was in use", e);
+        }
+    }
+
+    private Path fileOf(Object stream) {
+        Matcher name = NAME.matcher(stream.toString());
+        if (!name.find()) {
+            throw new IllegalStateException("this Ratis does not name the file of " + stream);
+        }
+        return group.resolve("current").resolve(name.group());
+    }
+
+    private static Object stream(RaftLog log) {
+        try {
+            return STREAM.get(WORKER.get(log));
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("the stream of Ratis' log is out of reach", e);
+        }
+    }
+
+    private static Field field(Class<?> of, String name) {
+        try {
+            Field field = of.getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException("this Ratis keeps the stream of its log elsewhere", e);
+        }
+    }
+}
