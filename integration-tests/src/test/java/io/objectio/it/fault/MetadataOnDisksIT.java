@@ -122,6 +122,26 @@ class MetadataOnDisksIT {
     }
 
     @Test
+    @Tag("long")
+    @DisplayName("A member whose log is written while its folder is away for a moment goes on with that, and is not made anew")
+    void aFolderThatBlinksUnderAWriteIsNoFault() throws Exception {
+        Path data = folder.resolve("data");
+        try (StandaloneProcess store = StandaloneProcess.start(data, "--meta-members", "3"); S3Client client = Clients.aws(store)) {
+            client.createBucket(request -> request.bucket(BUCKET));
+            put(client, 3);
+            Path home = homes(data).getLast();
+            Path away = Files.move(home, home.resolveSibling("away"));
+            put(client, 1);
+            await().atMost(Duration.ofMinutes(1)).until(() -> store.text().contains("metadata member stopped"));
+            Files.move(away, home);
+
+            await().atMost(Duration.ofMinutes(1)).until(store::text, text -> text.contains("member is back") || text.contains("made anew"));
+            assertThat(store.text()).contains("metadata member is back").doesNotContain("a metadata member has failed");
+            readsEverything(client);
+        }
+    }
+
+    @Test
     @DisplayName("All folders of metadata vanish while it runs and are back a moment later: it goes on with them")
     void goesOnWhenAllMetadataWasAwayForAMoment() throws Exception {
         Path data = folder.resolve("data");
