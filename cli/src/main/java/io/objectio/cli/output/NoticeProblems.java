@@ -32,7 +32,7 @@ final class NoticeProblems {
             case MetaRequest.WrongBlobRead(var at) -> new Problem(false,
                     one.node() + " broke a read off at " + at.truncatedTo(ChronoUnit.SECONDS)
                             + ": sound shards gave other bytes than were written, which no repair can mend.",
-                    "its log names the object (look for 'plain CRC'): upload that again, keep the log, and test the gateways' memory; shown for a day");
+                    "keep its log, which names the blob and any client's request ('plain CRC'); upload that object again (of a copy: the source), and test the gateways' memory");
             case MetaRequest.NotScrubbed(var disks, var since) -> new Problem(false,
                     "No scrub has read " + Units.counted(disks, "disk") + " of " + one.node() + " whole for half a year (since "
                             + LocalDate.ofInstant(since, ZoneOffset.UTC) + "): rot goes unnoticed there.",

@@ -38,7 +38,7 @@ public final class LoggedFindings implements Findings {
     public void wrongBlob(BlobId blob, int expectedCrc, int actualCrc) {
         wrongBlobs.increment();
         lastWrongBlob = Optional.of(clock.now());
-        log.error("blob decodes to wrong bytes blob={} expectedCrc={} actualCrc={}", blob, Integer.toHexString(expectedCrc),
+        log.error("blob fails its plain CRC blob={} expectedCrc={} actualCrc={}", blob, Integer.toHexString(expectedCrc),
                 Integer.toHexString(actualCrc));
     }
 

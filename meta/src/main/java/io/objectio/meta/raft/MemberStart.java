@@ -185,6 +185,7 @@ final class MemberStart<R> {
             } catch (IOException e) {
                 throw startFailed(e);
             }
+            segment.opened(division.getRaftLog());
             Membership membership = new Membership(server, division, self, config.timeouts());
             LeaderView<R> view = new LeaderView<>(server, division, machine, membership, config.timeouts(), ticker, faults);
             Proposer<R> proposer = new Proposer<>("meta-propose-" + config.node(), view::append, framing, answers, faults);

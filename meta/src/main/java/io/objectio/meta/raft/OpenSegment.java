@@ -1,5 +1,8 @@
 package io.objectio.meta.raft;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -17,9 +20,10 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
  * The file to which Ratis appends. Where somebody has removed it, or put a copy of it or of the whole folder in its place, writes and syncs succeed and the next
  * start finds none of them. So each sync first looks whether the path still leads to it, with one call to the disk.
  *
- * <p>Names do not tell such a change from Ratis' own, which makes a segment of the same name after a truncation. Its private stream does. Only the thread that writes the log.
+ * <p>Names do not tell such a change from Ratis' own, which makes a segment of the same name after a truncation. Its private stream does. Threads: any.
  */
 final class OpenSegment {
+    private static final Logger log = LoggerFactory.getLogger(OpenSegment.class);
     private static final Pattern NAME = Pattern.compile("log_inprogress_\\d+");
     private static final Field WORKER = field(SegmentedRaftLog.class, "fileLogWorker");
     private static final Field STREAM = field(WORKER.getType(), "out");
@@ -36,9 +40,21 @@ final class OpenSegment {
         this.groupAtStart = attributes(group);
     }
 
+    /** Ratis has opened the log. A follower may go on with the segment of its last run, and sync nothing for long. */
+    void opened(RaftLog raftLog) {
+        try {
+            check(raftLog);
+        } catch (IOException e) {
+            log.debug("the segment is being closed, or the next sync fails of this", e);
+        }
+    }
+
     /** Throws if what is written to the log now would not be found under its path. */
-    void check(RaftLog log) throws IOException {
-        Object stream = stream(log);
+    synchronized void check(RaftLog raftLog) throws IOException {
+        Object stream = stream(raftLog);
+        if (stream == null) {
+            return;
+        }
         Optional<Seen> before = seen.filter(last -> last.stream().equals(stream));
         Path file = before.map(Seen::file).orElseGet(() -> fileOf(stream));
         BasicFileAttributes now = attributes(file);
@@ -76,9 +92,9 @@ final class OpenSegment {
         return group.resolve("current").resolve(name.group());
     }
 
-    private static Object stream(RaftLog log) {
+    private static @Nullable Object stream(RaftLog raftLog) {
         try {
-            return STREAM.get(WORKER.get(log));
+            return STREAM.get(WORKER.get(raftLog));
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("the stream of Ratis' log is out of reach", e);
         }

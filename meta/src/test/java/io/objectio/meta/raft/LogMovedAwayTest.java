@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,11 +33,10 @@ class LogMovedAwayTest {
         try (Members.Member member = Members.startAlone(directory.resolve("m"))) {
             member.awaitReady();
             member.putNow("before");
-            Path segment = openSegment();
+            Path segment = openSegment(directory.resolve("m"));
             switch (mishap) {
                 case REMOVED -> Files.delete(segment);
-                case REPLACED_BY_A_COPY ->
-                    Files.move(Files.copy(segment, directory.resolve("copy")), segment, StandardCopyOption.ATOMIC_MOVE);
+                case REPLACED_BY_A_COPY -> replaceByACopy(segment);
             }
             CompletableFuture<Long> after = member.put("after");
 
@@ -62,8 +62,32 @@ class LogMovedAwayTest {
         }
     }
 
-    private Path openSegment() throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve("m/raft"))) {
+    @Test
+    void aFollowerThatHasNotWrittenSinceItsStartNotices() throws Exception {
+        List<RaftMemberConfig> group = Members.group(directory, 3);
+        try (Members.Member one = Members.start(group.get(0)); Members.Member two = Members.start(group.get(1))) {
+            Members.leader(List.of(one, two)).putNow("before");
+            try (Members.Member third = Members.start(group.get(2))) {
+                Members.await("it has all", () -> third.state().commands().contains("before"));
+            }
+            try (Members.Member third = Members.start(group.get(2))) {
+                third.awaitReady();
+                replaceByACopy(openSegment(group.get(2).directory()));
+
+                Members.leader(List.of(one, two, third)).putNow("after");
+
+                Members.await("a fault", () -> !third.faults().isEmpty());
+                assertThat(third.faults()).first().asString().contains("was replaced");
+            }
+        }
+    }
+
+    private void replaceByACopy(Path file) throws IOException {
+        Files.move(Files.copy(file, directory.resolve("copy")), file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static Path openSegment(Path member) throws IOException {
+        try (Stream<Path> files = Files.walk(member.resolve("raft"))) {
             return files.filter(file -> file.getFileName().toString().startsWith("log_inprogress_")).findFirst().orElseThrow();
         }
     }

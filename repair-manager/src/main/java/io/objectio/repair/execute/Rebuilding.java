@@ -54,10 +54,14 @@ final class Rebuilding {
     record Made(Outcome outcome, Supplier<List<Integer>> sources, List<Finding> damaged, Set<DiskId> silent) {
         Made(Outcome outcome) { this(outcome, List::of, List.of(), Set.of()); }
 
-        /** What counts after another OSD has tried too. Of two tries in vain, that to which more sources have answered. */
+        /** What counts after another OSD has tried too. Of two tries in vain, that to which more sources have answered, with all damage that was met. */
         Made after(Made next) {
-            boolean bothInVain = outcome instanceof Outcome.Unrepairable && next.outcome instanceof Outcome.Unrepairable;
-            return bothInVain && silent.size() <= next.silent.size() ? this : next;
+            if (!(outcome instanceof Outcome.Unrepairable && next.outcome instanceof Outcome.Unrepairable)) {
+                return next;
+            }
+            Made better = silent.size() <= next.silent.size() ? this : next;
+            return new Made(better.outcome, better.sources, Stream.concat(damaged.stream(), next.damaged.stream()).distinct().toList(),
+                    better.silent);
         }
     }
 
