@@ -49,6 +49,8 @@ public final class FolderCopy {
     private final CopyScrub scrub;
     /** Segments that this instance has written, by first index; what an earlier one left may end in entries that the member has lost since. */
     private final Map<Long, Written> written = new HashMap<>();
+    /** The first index of the latest of them. */
+    private long reached = -1;
 
     /** copies: asked for a file that is damaged at the member. group: the one that the member is in. */
     FolderCopy(Path member, List<Path> copies, UUID group, Synced synced) {
@@ -110,6 +112,7 @@ public final class FolderCopy {
     }
 
     private LogPosition refreshOnce(Path copy) throws IOException {
+        refuseOlder();
         Path log = copy.resolve(current(group));
         boolean anew = !FileLookup.isDirectory(log);
         if (anew) {
@@ -136,6 +139,14 @@ public final class FolderCopy {
         new LatestLink(copy.resolve(RAFT), Path.of("..", IDENTITY.getFirst())).show(last);
         scrub.step(copy, taken);
         return last;
+    }
+
+    /** A backup that was put back while the member ran: the next start has to find that the copies have more. */
+    private void refuseOlder() throws IOException {
+        if (reached >= 0 && LogFolder.segments(member.resolve(current(group))).stream().allMatch(segment -> segment.start() < reached)) {
+            throw new NoSuchFileException(member.toString(), null,
+                    "its log has lost the entries from " + reached + " on, which the copy has");
+        }
     }
 
     /** Only a group of this cluster that was given up makes way. A disk that was mounted late may have all that is left of another. */
@@ -189,6 +200,7 @@ public final class FolderCopy {
             StableFiles.copy(segment.file(), to, have.bytes(), scan.goodBytes());
             Files.move(to, open, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             written.put(segment.start(), new Written(scan.goodBytes(), last));
+            reached = Math.max(reached, segment.start());
         }
         if (segment.end().isPresent()) {
             Files.move(open, closed, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -118,6 +118,33 @@ class FolderCopyTest {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder));
     }
 
+    @Test
+    void aBackupThatIsPutBackUnderTheMemberDoesNotTakeItsCopiesBack() throws Exception {
+        Path member = directory.resolve("member");
+        Path backup = directory.resolve("backup");
+        try (Members.Member running = Members.startAlone(member)) {
+            running.awaitReady();
+            put(running, 3);
+            running.raft().checkpoint().get(20, TimeUnit.SECONDS);
+            running.raft().folderCopy().refresh(backup);
+        }
+        FolderCopy copies;
+        LogPosition last;
+        try (Members.Member running = Members.startAlone(member)) {
+            running.awaitReady();
+            put(running, 3);
+            copies = running.raft().folderCopy();
+            last = copies.refresh(copy());
+        }
+        StableFiles.deleteTree(member);
+        Files.move(backup, member);
+
+        assertThatThrownBy(() -> copies.refresh(copy())).hasMessageContaining("which the copy has");
+
+        assertThat(FolderCopy.find(copy()).orElseThrow().last()).isEqualTo(last);
+        assertRestores(6);
+    }
+
     /** Ratis gives the open segment another name; an instance of later does not trust what an earlier one has copied of it. */
     @Test
     void goesOnWithTheCopyOfAnEarlierStart() throws Exception {
