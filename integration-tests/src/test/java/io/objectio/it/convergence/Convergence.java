@@ -48,9 +48,13 @@ final class Convergence {
         for (int storm = 0; storm < STORMS; storm++) {
             faultsLeft = 1 + cluster.random.nextInt(MAX_FAULTS);
             callsPerFault = cluster.any(List.of(4, 16, 48));
+            if (cluster.random.nextInt(2) == 0) {
+                rpc.becomeUnreliable();
+            }
             while (faultsLeft > 0) {
                 worker.step();
             }
+            rpc.calm();
             faults.tell();
             new Promises(cluster).always();
             heal().atRest();
@@ -87,6 +91,8 @@ final class Convergence {
                     () -> worker = new TaskRunner(rpc, cluster.time, cluster.time.nanos()))).run();
         } else if (dice < 48 && !overtaking) {
             overtake();
+        } else if (dice < 54) {
+            rpc.deliverOne();
         }
     }
 

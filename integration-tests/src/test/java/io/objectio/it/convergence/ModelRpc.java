@@ -30,6 +30,9 @@ final class ModelRpc implements Rpc {
     private final Runnable meanwhile;
     /** Few, in some runs: real groups are many pages long. */
     private final int pageBlobs;
+    /** Requests of which the network still holds a copy. */
+    private final List<Runnable> underWay = new ArrayList<>();
+    private boolean unreliable;
     private int shardsMade;
 
     /** meanwhile: before each call is served. */
@@ -41,9 +44,41 @@ final class ModelRpc implements Rpc {
 
     int shardsMade() { return shardsMade; }
 
+    /** From now on some requests to the metadata arrive once more, later, and some to OSDs only after their caller has given up. */
+    void becomeUnreliable() {
+        unreliable = true;
+    }
+
+    /** One of the late requests arrives. */
+    void deliverOne() {
+        if (!underWay.isEmpty()) {
+            underWay.remove(cluster.random.nextInt(underWay.size())).run();
+        }
+    }
+
+    /** All of them arrive, and none is late any more. */
+    void calm() {
+        unreliable = false;
+        while (!underWay.isEmpty()) {
+            deliverOne();
+        }
+    }
+
     @Override
     public CompletableFuture<Message> call(String address, Message request, Duration deadline) {
         meanwhile.run();
+        if (!unreliable || cluster.random.nextInt(8) > 0) {
+            return serve(address, request);
+        }
+        underWay.add(() -> {
+            var _ = serve(address, request);
+        });
+        return request instanceof OsdRequest
+                ? CompletableFuture.failedFuture(new RpcException(RpcException.Code.DEADLINE, address + " is late"))
+                : serve(address, request);
+    }
+
+    private CompletableFuture<Message> serve(String address, Message request) {
         if (request instanceof OsdRequest && cluster.down.contains(new OsdId(address))) {
             return CompletableFuture.failedFuture(new RpcException(RpcException.Code.UNREACHABLE, address + " is down"));
         }
