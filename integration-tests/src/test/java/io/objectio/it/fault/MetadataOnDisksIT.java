@@ -130,13 +130,19 @@ class MetadataOnDisksIT {
             client.createBucket(request -> request.bucket(BUCKET));
             put(client, 3);
             Path home = homes(data).getLast();
-            Path away = Files.move(home, home.resolveSibling("away"));
-            put(client, 1);
-            await().atMost(Duration.ofMinutes(1)).until(() -> store.text().contains("metadata member stopped"));
-            Files.move(away, home);
+            // The store's look at the folder may come before the write.
+            for (int blinks = 0; !store.text().contains("was removed or moved while it was in use"); blinks++) {
+                assertThat(blinks).as(store.text()).isLessThan(10);
+                long before = blinks;
+                Path away = Files.move(home, home.resolveSibling("away"));
+                put(client, 1);
+                await().atMost(Duration.ofMinutes(1)).until(() -> lines(store, "metadata member stopped") > before);
+                Files.move(away, home);
+                await().atMost(Duration.ofMinutes(1)).until(() -> lines(store, "member is back") + lines(store, "made anew") > before);
+                put(client, 3);
+            }
 
-            await().atMost(Duration.ofMinutes(1)).until(store::text, text -> text.contains("member is back") || text.contains("made anew"));
-            assertThat(store.text()).contains("metadata member is back").doesNotContain("a metadata member has failed");
+            assertThat(store.text()).doesNotContain("made anew", "a metadata member has failed");
             readsEverything(client);
         }
     }
@@ -153,12 +159,12 @@ class MetadataOnDisksIT {
                 Files.move(home, home.resolveSibling("away"));
             }
             await().atMost(Duration.ofMinutes(1)).until(
-                    () -> store.text().lines().filter(line -> line.contains("metadata member stopped")).count() == homes.size());
+                    () -> lines(store, "metadata member stopped") == homes.size());
             for (Path home : homes) {
                 Files.move(home.resolveSibling("away"), home);
             }
             await().atMost(Duration.ofMinutes(1)).until(
-                    () -> store.text().lines().filter(line -> line.contains("metadata member is back")).count() == homes.size());
+                    () -> lines(store, "metadata member is back") == homes.size());
             // On a busy machine the moment is longer than five seconds; then the gateway answers 503 until it has the accounts again.
             await().atMost(Duration.ofSeconds(20))
                     .ignoreExceptionsMatching(failure -> failure instanceof S3Exception refusal && refusal.statusCode() == 503)
@@ -231,7 +237,7 @@ class MetadataOnDisksIT {
             Files.move(homes.get(4), homes.get(3));
             Files.move(aside, homes.get(4));
             await().atMost(Duration.ofMinutes(2))
-                    .until(() -> store.text().lines().filter(line -> line.contains("metadata member made anew")).count() == 2);
+                    .until(() -> lines(store, "metadata member made anew") == 2);
             put(client, 1);
             assertThat(store.stop()).as(store.text()).isZero();
         }
@@ -294,6 +300,10 @@ class MetadataOnDisksIT {
             client.putObject(request -> request.bucket(BUCKET).key(key), RequestBody.fromBytes(Deterministic.bytes(key, 50_000)));
             keys.add(key);
         }
+    }
+
+    private static long lines(StandaloneProcess store, String with) {
+        return store.text().lines().filter(line -> line.contains(with)).count();
     }
 
     private void readsEverything(S3Client client) {
