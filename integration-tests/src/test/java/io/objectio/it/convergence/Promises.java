@@ -1,5 +1,6 @@
 package io.objectio.it.convergence;
 
+import io.objectio.common.id.ShardId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
@@ -65,10 +66,19 @@ final class Promises {
     private void countsAreTrue() {
         Counts told = cluster.read(cluster.leader::health);
         long[] lacking = new long[told.missing().size() + 1];
-        blobs.forEach(blob -> lacking[Math.min(lacking.length - 1, blob.group().slots().size() - there(blob))]++);
+        blobs.forEach(blob -> lacking[Math.min(lacking.length - 1, blob.group().slots().size() - counted(blob))]++);
         assertThat(Stream.concat(told.missing().stream(), Stream.of(told.lost())).toList())
                 .as("operators are told: objects by the shards that they lack")
                 .isEqualTo(Arrays.stream(lacking).boxed().toList());
+    }
+
+    /** A shard whose new copy has rotted is told as missing, though the disk that it leaves still has it. */
+    private int counted(NamedShards blob) {
+        Set<ShardId> spoilt = blob.copies().stream()
+                .filter(copy -> rotten(copy) && map.there(copy.disk())
+                        && blob.group().slots().get(copy.shard().index()).current().equals(copy.disk()))
+                .map(NamedShards.Copy::shard).collect(Collectors.toSet());
+        return blob.shards(copy -> map.there(copy.disk()) && held(copy) && !spoilt.contains(copy.shard()));
     }
 
     /** Shards that stand on each other's homes stay there if the first has no disk to step aside to. */
