@@ -1,5 +1,7 @@
 package io.objectio.it.convergence;
 
+import java.util.concurrent.atomic.LongAdder;
+import io.objectio.it.cluster.InParallel;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.Queue;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,15 +19,15 @@ class ConvergenceTest {
     @DisplayName("D6, D20: healing comes to rest, has made all that can be made, and tells the true counts")
     void healsAllThatCanBeHealed() {
         Queue<Throwable> failed = new ConcurrentLinkedQueue<>();
-        long made = LongStream.range(FIRST, FIRST + SEEDS).parallel().map(seed -> {
+        LongAdder made = new LongAdder();
+        InParallel.forEach(LongStream.range(FIRST, FIRST + SEEDS), seed -> {
             try {
-                return new Convergence(seed).run();
+                made.add(new Convergence(seed).run());
             } catch (AssertionError | RuntimeException e) {
                 failed.add(new AssertionError("seed " + seed + ": " + e.getMessage(), e));
-                return 0;
             }
-        }).sum();
+        });
         assertThat(failed).as("%d seeds have failed", failed.size()).isEmpty();
-        assertThat(made).as("shards that repair has made").isGreaterThan(100L * (SEEDS - 1));
+        assertThat(made.sum()).as("shards that repair has made").isGreaterThan(100L * (SEEDS - 1));
     }
 }

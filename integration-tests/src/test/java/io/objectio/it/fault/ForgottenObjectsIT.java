@@ -1,5 +1,7 @@
 package io.objectio.it.fault;
 
+import java.util.stream.LongStream;
+import io.objectio.it.cluster.InParallel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -209,8 +211,8 @@ class ForgottenObjectsIT {
         try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
             put(client, "replaced", 6000, "newer");
             etags.put("replaced", put(client, "replaced", 7000, "newest"));
-            IntStream.range(0, 64).parallel().forEach(i -> client.putObject(request -> request.bucket(BUCKET).key("small" + i),
-                    RequestBody.fromBytes(Deterministic.bytes("small" + i, 100 + i))));
+            InParallel.forEach(LongStream.range(0, 64), i -> client.putObject(request -> request.bucket(BUCKET).key("small" + i),
+                    RequestBody.fromBytes(Deterministic.bytes("small" + i, 100 + (int) i))));
             IntStream.range(0, 64).forEach(i -> acknowledged.put("small" + i, Deterministic.bytes("small" + i, 100 + i)));
             etags.put("large", put(client, "large", 9_000_000, "large"));
             etags.put("parts", upload(client, "parts"));

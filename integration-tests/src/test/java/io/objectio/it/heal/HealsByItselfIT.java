@@ -1,5 +1,7 @@
 package io.objectio.it.heal;
 
+import java.util.stream.LongStream;
+import io.objectio.it.cluster.InParallel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,7 +22,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,7 +78,7 @@ class HealsByItselfIT {
             client.createBucket(request -> request.bucket(BUCKET));
             byte[] bytes = Deterministic.bytes("alone in its blob", 70_000);
             // More shards on each disk than one command removes.
-            IntStream.range(0, 2 * Mutation.ShardsDeleted.MAX_SHARDS).parallel().forEach(
+            InParallel.forEach(LongStream.range(0, 2 * Mutation.ShardsDeleted.MAX_SHARDS),
                     i -> client.putObject(request -> request.bucket(BUCKET).key("object" + i), RequestBody.fromBytes(bytes)));
             for (String disk : List.of("disk1", "disk2", "disk3")) {
                 Files.move(data.resolve(disk), data.resolve(disk + ".gone"));
@@ -117,7 +118,7 @@ class HealsByItselfIT {
         try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
             client.createBucket(request -> request.bucket(BUCKET));
             byte[] bytes = Deterministic.bytes("alone in its blob", 70_000);
-            IntStream.range(0, 3000).parallel().forEach(
+            InParallel.forEach(LongStream.range(0, 3000),
                     i -> client.putObject(request -> request.bucket(BUCKET).key("object" + i), RequestBody.fromBytes(bytes)));
             assertThat(OperatorCli.run(store, "test", "fail-disk", "osd3", "disk5", "--mode", "hang", "--duration", "1h").exitCode())
                     .isZero();

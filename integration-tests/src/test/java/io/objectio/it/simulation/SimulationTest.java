@@ -1,5 +1,6 @@
 package io.objectio.it.simulation;
 
+import io.objectio.it.cluster.InParallel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
@@ -20,7 +21,7 @@ class SimulationTest {
         long last = only == null ? FIRST + SEEDS - 1 : only;
         Sum sum = new Sum();
         // Each run is one thread's; they share nothing.
-        LongStream.rangeClosed(first, last).parallel().forEach(seed -> {
+        InParallel.forEach(LongStream.rangeClosed(first, last), seed -> {
             try {
                 Simulation run = new Simulation(seed, Plant.NONE);
                 run.run();
