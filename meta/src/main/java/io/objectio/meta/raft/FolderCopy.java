@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import java.util.function.Consumer;
 import io.objectio.common.files.FileLookup;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.ExitCode;
@@ -45,6 +46,7 @@ public final class FolderCopy {
     private final Path member;
     private final UUID group;
     private final Synced synced;
+    private final Consumer<Path> made;
     private final Mending mending;
     private final CopyScrub scrub;
     /** Segments that this instance has written, by first index; what an earlier one left may end in entries that the member has lost since. */
@@ -52,16 +54,17 @@ public final class FolderCopy {
     /** The first index of the latest of them. */
     private long reached = -1;
 
-    /** copies: asked for a file that is damaged at the member. group: the one that the member is in. */
-    FolderCopy(Path member, List<Path> copies, UUID group, Synced synced) {
+    /** copies: asked for a file that is damaged at the member. group: the one that the member is in. made: hears of each copy that is brought up to date. */
+    FolderCopy(Path member, List<Path> copies, UUID group, Synced synced, Consumer<Path> made) {
         this.mending = new Mending(Stream.concat(Stream.of(member), copies.stream()).toList());
         this.scrub = new CopyScrub(mending, current(group));
         this.member = member;
         this.group = group;
         this.synced = synced;
+        this.made = made;
     }
 
-    private static Path current(UUID group) { return Path.of(RAFT, group.toString(), CURRENT); }
+    static Path current(UUID group) { return Path.of(RAFT, group.toString(), CURRENT); }
 
     /** The next refreshes read the whole copy, a part each, and mend it; the first ones do so by themselves. */
     public void beginScrub() {
@@ -136,10 +139,13 @@ public final class FolderCopy {
         }
         here.retain(1);
         dropBefore(log, checkpoint.position().index());
-        new LatestLink(copy.resolve(RAFT), Path.of("..", IDENTITY.getFirst())).show(last);
+        link(copy).show(last);
+        made.accept(copy);
         scrub.step(copy, taken);
         return last;
     }
+
+    static LatestLink link(Path copy) throws IOException { return new LatestLink(copy.resolve(RAFT), Path.of("..", IDENTITY.getFirst())); }
 
     /** A backup that was put back while the member ran: the next start has to find that the copies have more. */
     private void refuseOlder() throws IOException {
@@ -159,7 +165,7 @@ public final class FolderCopy {
         }
     }
 
-    private static Optional<Identity> identity(Path folder) throws IOException {
+    static Optional<Identity> identity(Path folder) throws IOException {
         if (!MemberFolder.inUse(folder)) {
             return Optional.empty();
         }
@@ -246,9 +252,7 @@ public final class FolderCopy {
         List<Rank> ranks = new ArrayList<>();
         for (Found copy : copies) {
             try {
-                LogPosition checkpoint = checkpointOf(copy.folder());
-                UUID group = identity(copy.folder()).orElseThrow(() -> new IOException("it has no identity any more")).group();
-                SurvivingLog log = SurvivingLog.read(copy.folder().resolve(RAFT).resolve(group.toString()), checkpoint);
+                SurvivingLog log = logOf(copy.folder());
                 // Damage within a file may be mended from another copy, also from a shorter one.
                 boolean mendable = log.problem().isPresent() && !log.lacksAFile();
                 ranks.add(new Rank(copy, mendable ? copy.last().index() : Math.min(log.last().index(), copy.last().index()),
@@ -260,6 +264,12 @@ public final class FolderCopy {
         }
         return ranks.stream().sorted(Comparator.<Rank>comparingInt(rank -> rank.copy().generation()).thenComparingLong(Rank::reached)
                 .thenComparing(Rank::whole).reversed()).map(Rank::copy).toList();
+    }
+
+    static SurvivingLog logOf(Path copy) throws IOException {
+        LogPosition checkpoint = checkpointOf(copy);
+        UUID group = identity(copy).orElseThrow(() -> new IOException("it has no identity any more")).group();
+        return SurvivingLog.read(copy.resolve(RAFT).resolve(group.toString()), checkpoint);
     }
 
     private static LogPosition checkpointOf(Path folder) throws IOException {

@@ -177,9 +177,13 @@ final class MemberStart<R> {
                 }
                 guardWatch.syncs(index);
             });
-            OpenSegment segment = new OpenSegment(folder.groupFolder(self.group()));
+            Salvage salvage = new Salvage(config.directory(), self);
+            OpenSegment segment = new OpenSegment(folder.groupFolder(self.group()), salvage, () -> alone(division));
             machine.checkLog(() -> segment.check(division.getRaftLog()));
-            machine.beforeLogCloses(() -> CacheEviction.end(division.getRaftLog()));
+            machine.beforeLogCloses(() -> {
+                segment.closes(division.getRaftLog());
+                CacheEviction.end(division.getRaftLog());
+            });
             try {
                 RatisExits.start(server);
             } catch (IOException e) {
@@ -193,16 +197,28 @@ final class MemberStart<R> {
             guardWatch.soon();
             Checkpointer checkpointer = new Checkpointer(division, ticker);
             guardThread.repeat(Checkpointer.PERIOD, () -> {
+                lookAtLog(segment, division, machine);
                 var _ = checkpointer.look();
             });
             watch(view, proposer);
             started = true;
-            return new RunningMember<>(self, folder, guard, machine, server, view, membership, proposer, checkpointer);
+            return new RunningMember<>(self, folder, guard, machine, server, view, membership, proposer, checkpointer, salvage);
         } finally {
             if (!started) {
                 machine.closing();
                 server.close();
             }
+        }
+    }
+
+    /** A member that is alone may not sync for long, and nobody else has what it acknowledged last. */
+    private void lookAtLog(OpenSegment segment, RaftServer.Division division, LogStateMachine<R> machine) {
+        try {
+            if (alone(division) && !machine.endWanted()) {
+                segment.check(division.getRaftLog());
+            }
+        } catch (IOException e) {
+            faults.fault("the Raft log is not where the next start looks for it", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
  */
 final class OpenSegment {
     private static final Logger log = LoggerFactory.getLogger(OpenSegment.class);
-    private static final Pattern NAME = Pattern.compile("log_inprogress_\\d+");
+    private static final Pattern NAME = Pattern.compile("log_inprogress_(\\d+)");
     private static final Field WORKER = field(SegmentedRaftLog.class, "fileLogWorker");
     private static final Field STREAM = field(WORKER.getType(), "out");
 
@@ -32,12 +33,16 @@ final class OpenSegment {
 
     private final Path group;
     private final BasicFileAttributes groupAtStart;
+    private final Salvage salvage;
+    private final BooleanSupplier alone;
     private Optional<Seen> seen = Optional.empty();
 
-    /** group: Ratis' folder, before it opens the log. */
-    OpenSegment(Path group) throws IOException {
+    /** group: Ratis' folder, before it opens the log. alone: is the member the whole group? */
+    OpenSegment(Path group, Salvage salvage, BooleanSupplier alone) throws IOException {
         this.group = group;
         this.groupAtStart = attributes(group);
+        this.salvage = salvage;
+        this.alone = alone;
     }
 
     /** Ratis has opened the log. A follower may go on with the segment of its last run, and sync nothing for long. */
@@ -45,24 +50,52 @@ final class OpenSegment {
         try {
             check(raftLog);
         } catch (IOException e) {
-            log.debug("the segment is being closed, or the next sync fails of this", e);
+            log.debug("the next sync fails of this", e);
         }
     }
 
-    /** Throws if what is written to the log now would not be found under its path. */
+    /** The last chance for the {@link Salvage}. */
+    void closes(RaftLog raftLog) {
+        try (salvage) {
+            if (alone.getAsBoolean()) {
+                check(raftLog);
+            }
+        } catch (IOException e) {
+            log.warn("the Raft log is not where the next start looks for it cause=\"{}\"", e.getMessage());
+        }
+    }
+
+    /** Throws if what is written to the log now would not be found under its path, after the {@link Salvage} has done what it can. */
     synchronized void check(RaftLog raftLog) throws IOException {
         Object stream = stream(raftLog);
-        if (stream == null) {
+        try {
+            if (stream != null) {
+                look(stream);
+            }
+        } catch (IOException e) {
+            // Ratis gives up its stream before it renames a segment.
+            if (Objects.equals(stream, stream(raftLog))) {
+                salvage.putBack();
+                throw e;
+            }
+        }
+    }
+
+    private void look(Object stream) throws IOException {
+        Optional<Seen> before = seen.filter(last -> last.stream().equals(stream));
+        if (before.isPresent()) {
+            refuseUnless(same(before.get().attributes(), attributes(before.get().file())), before.get().file());
             return;
         }
-        Optional<Seen> before = seen.filter(last -> last.stream().equals(stream));
-        Path file = before.map(Seen::file).orElseGet(() -> fileOf(stream));
+        long start = startOf(stream);
+        Path file = group.resolve("current").resolve("log_inprogress_" + start);
         BasicFileAttributes now = attributes(file);
-        if (before.isEmpty()) {
-            refuseUnless(same(groupAtStart, attributes(group)), group);
+        if (alone.getAsBoolean()) {
+            salvage.hold(file, start);
         } else {
-            refuseUnless(same(before.get().attributes(), now), file);
+            salvage.letGo();
         }
+        refuseUnless(same(groupAtStart, attributes(group)), group);
         seen = Optional.of(new Seen(stream, file, now));
     }
 
@@ -84,12 +117,12 @@ final class OpenSegment {
         }
     }
 
-    private Path fileOf(Object stream) {
+    private static long startOf(Object stream) {
         Matcher name = NAME.matcher(stream.toString());
         if (!name.find()) {
             throw new IllegalStateException("this Ratis does not name the file of " + stream);
         }
-        return group.resolve("current").resolve(name.group());
+        return Long.parseLong(name.group(1));
     }
 
     private static @Nullable Object stream(RaftLog raftLog) {

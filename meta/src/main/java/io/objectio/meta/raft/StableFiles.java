@@ -58,7 +58,7 @@ final class StableFiles {
         return file.resolveSibling("." + file.getFileName() + ".new");
     }
 
-    private static void rename(Path from, Path to) throws IOException {
+    static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         syncNameOf(to);
     }

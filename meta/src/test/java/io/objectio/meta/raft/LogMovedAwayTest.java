@@ -52,8 +52,8 @@ class LogMovedAwayTest {
         try (Members.Member member = Members.startAlone(directory.resolve("m"))) {
             member.awaitReady();
             Path link = Files.createSymbolicLink(directory.resolve("link"), Files.createDirectory(directory.resolve("former")));
-            OpenSegment segment = new OpenSegment(link);
             RunningMember<Long> running = member.raft().running();
+            OpenSegment segment = new OpenSegment(link, new Salvage(link, running.identity()), () -> false);
             Files.delete(link);
             Files.createSymbolicLink(link, running.folder().groupFolder(running.identity().group()));
 

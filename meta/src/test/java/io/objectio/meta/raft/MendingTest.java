@@ -61,7 +61,7 @@ class MendingTest {
         return files.resolve(CheckpointManifest.read(files).files().getFirst().name());
     }
 
-    private FolderCopy anotherMaker(Path... copies) { return new FolderCopy(member, List.of(copies), group, _ -> {}); }
+    private FolderCopy anotherMaker(Path... copies) { return new FolderCopy(member, List.of(copies), group, _ -> {}, _ -> {}); }
 
     private void assertLogIsLeftAloneBy(Path copy) throws IOException {
         byte[] before = Files.readAllBytes(log(member));
