@@ -1,5 +1,8 @@
 package io.objectio.osd;
 
+import io.objectio.osd.disk.DiskLayout;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskRow;
@@ -212,5 +215,25 @@ class DisksAtOtherPathsTest extends OsdNodeFixture {
     private static boolean isServedAt(OsdNode node, int place, DiskId disk) {
         OsdNode.DiskView view = node.disks().get(place);
         return view.state() == DiskState.HEALTHY && view.identity().filter(identity -> identity.disk().equals(disk)).isPresent();
+    }
+
+    @Test
+    @DisplayName("D20: what the index has and an older copy of its segment lacks is reported lost, without a read or a scrub")
+    void findsWhatAnOlderCopyOfASegmentLacks() throws Exception {
+        Path segment = new DiskLayout(disk("a")).segment(1);
+        try (OsdNode node = start(disk("a"))) {
+            write(node, first, Shards.id(1));
+            Files.copy(segment, disk("older"));
+            write(node, first, Shards.id(2));
+        }
+        Files.move(disk("older"), segment, StandardCopyOption.REPLACE_EXISTING);
+        meta.lacking = List.of(Shards.id(1), Shards.id(2));
+
+        try (OsdNode node = start(disk("a"))) {
+            passUntil(() -> state(node, 0) == DiskState.HEALTHY);
+
+            assertThat(meta.told(Mutation.ShardsLost.class)).flatExtracting(Mutation.ShardsLost::shards).containsOnly(Shards.id(2));
+            assertThat(read(node, first, Shards.id(1))).isInstanceOf(OsdResponse.CellData.class);
+        }
     }
 }

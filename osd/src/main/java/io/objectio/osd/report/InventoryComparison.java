@@ -1,5 +1,6 @@
 package io.objectio.osd.report;
 
+import io.objectio.osd.segment.LogDamage;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Scheduler;
@@ -17,13 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -134,9 +133,11 @@ final class InventoryComparison {
         return store.list(before.upTo(), PAGE, true).thenCompose(entries -> {
             Optional<ShardId> upTo = entries.size() == PAGE ? Optional.of(entries.getLast().shard()) : Optional.empty();
             // The index has what the start found damaged, too.
-            Set<ShardId> damaged = store.replayStatus().damage().stream().flatMap(one -> one.shard().stream()).collect(Collectors.toSet());
-            List<ShardId> present = entries.stream().filter(entry -> !entry.lost()).map(ShardEntry::shard)
-                    .filter(shard -> !damaged.contains(shard)).toList();
+            List<LogDamage> damage = store.replayStatus().damage();
+            List<ShardId> present = entries.stream()
+                    .filter(entry -> !entry.lost()
+                            && damage.stream().noneMatch(one -> one.touches(entry.shard(), entry.segment(), entry.offset())))
+                    .map(ShardEntry::shard).toList();
             return ask(new MetaRequest.CompareInventory(store.identity().disk(), before.upTo(), upTo, present))
                     .thenCompose(answer -> stillMissing(store, answer.missing(), List.of())
                             .thenCompose(missing -> report(store, missing).thenApply(_ -> {

@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  *   that they were synced                                by themselves are applied
  * bad bytes, and no good group after them               a torn tail: never acknowledged, cut
  * the same with a bad sector in them                    cut, and damage too: it may have been acknowledged
+ * no whole group ends where the index stands           damage: an older copy of the file, or a device that has lost what it called synced
  * groups are missing                                   damage, unless a compaction's checkpoint follows: the index was being made anew at a crash
  * </pre>
  *
@@ -86,10 +87,10 @@ public final class LogReplay {
         segments.scan();
         ReplayPosition from = table.position();
         NavigableMap<Long, Long> known = segments.known().tailMap(from.segment(), true);
-        long present = known.getOrDefault(from.segment(), 0L);
+        long present = endOfGroupsBefore(from);
         if (present < from.offset()) {
             damage.add(new LogDamage(from.segment(), present, from.offset() - present, Optional.empty(),
-                    "the file ends before what was synced"));
+                    "the log ends before what was synced"));
         }
         for (Map.Entry<Long, Long> entry : known.entrySet()) {
             long sequence = entry.getKey();
@@ -112,6 +113,19 @@ public final class LogReplay {
         finish(known);
         table.drain();
         return new Result(replayed, torn, damage, end);
+    }
+
+    /** The file's length does not tell, as it is written in advance. */
+    private long endOfGroupsBefore(ReplayPosition position) throws DiskIoException {
+        Optional<Segment> held = segments.hold(position.segment());
+        if (held.isEmpty()) {
+            return 0;
+        }
+        try (SegmentScanner scanner = new SegmentScanner(held.get(), badSectors::read)) {
+            return scanner.endOfGroupsBefore(position.offset());
+        } finally {
+            held.get().letGo();
+        }
     }
 
     private void scan(Segment segment, SegmentScanner scanner, long from) throws DiskIoException, IndexException {

@@ -65,11 +65,12 @@ final class SegmentScanner implements AutoCloseable {
         if (reads.read(segment, head, offset) < GroupHeader.BYTES) {
             return Optional.empty();
         }
-        Optional<GroupHeader> header = GroupHeader.decode(head.flip(), 0, segment.seed(), offset);
-        if (header.isEmpty() || header.get().length() > MAX_GROUP_BYTES || header.get().length() < GroupHeader.ALIGNMENT) {
-            return Optional.empty();
-        }
-        return Optional.of(readGroup(header.get(), offset));
+        Optional<GroupHeader> header = GroupHeader.decode(head.flip(), 0, segment.seed(), offset).filter(SegmentScanner::isSane);
+        return header.isEmpty() ? Optional.empty() : Optional.of(readGroup(header.get(), offset));
+    }
+
+    private static boolean isSane(GroupHeader header) {
+        return header.length() <= MAX_GROUP_BYTES && header.length() >= GroupHeader.ALIGNMENT;
     }
 
     /** The first place at or after from, on a group's border, with a good group header. Remembers the last byte that is not zero. */
@@ -96,6 +97,26 @@ final class SegmentScanner implements AutoCloseable {
             }
         }
         return Optional.empty();
+    }
+
+    /** Where the last whole group ends that begins before this border; where the first would begin if there is none. */
+    long endOfGroupsBefore(long border) throws DiskIoException {
+        long until = Math.min(border, end & -GroupHeader.ALIGNMENT);
+        while (until > SegmentHeader.GROUPS_AT) {
+            long from = Math.max(SegmentHeader.GROUPS_AT, until - (searchBuffer.capacity() & -GroupHeader.ALIGNMENT));
+            ByteBuffer buffer = searchBuffer.clear().limit((int) (until - from));
+            reads.read(segment, buffer, from);
+            buffer.flip();
+            for (long at = until - GroupHeader.ALIGNMENT; at >= from; at -= GroupHeader.ALIGNMENT) {
+                Optional<GroupHeader> header = GroupHeader.decode(buffer, (int) (at - from), segment.seed(), at)
+                        .filter(SegmentScanner::isSane);
+                if (header.isPresent() && readGroup(header.get(), at).whole()) {
+                    return at + header.get().length();
+                }
+            }
+            until = from;
+        }
+        return SegmentHeader.GROUPS_AT;
     }
 
     /** After findGroup found none: how many bytes from there on are not just zeros. */

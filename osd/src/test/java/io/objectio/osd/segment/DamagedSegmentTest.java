@@ -1,5 +1,6 @@
 package io.objectio.osd.segment;
 
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.ClusterId;
@@ -205,5 +206,22 @@ class DamagedSegmentTest {
         harness.open();
 
         assertThat(readable(harness)).containsExactlyElementsOf(LIVE);
+    }
+
+    @Test
+    @DisplayName("D20: a start finds that the log has lost its end behind the index's back, wherever the zeros begin")
+    void anEndThatReadsAsZerosIsDamageAtTheStart() throws Exception {
+        assertThat(written.copy(2).open().damage()).isEmpty();
+        for (long group = SegmentHeader.GROUPS_AT; group < end; group += PAGE) {
+            for (long zerosFrom : List.of(group, group + GroupHeader.BYTES + 8)) {
+                LogHarness harness = written.copy(2);
+                byte[] zeroed = harness.disk.content(FILE);
+                Arrays.fill(zeroed, (int) zerosFrom, zeroed.length, (byte) 0);
+                harness.disk.plant(FILE, zeroed);
+
+                assertThat(harness.open().damage()).as("from %d", zerosFrom).extracting(LogDamage::offset, LogDamage::length)
+                        .containsExactly(tuple(group, end - group));
+            }
+        }
     }
 }
