@@ -38,7 +38,7 @@ final class ModelCluster {
     final List<Command> log = new ArrayList<>();
     final LeaderPlans leader = new LeaderPlans(this::lead, time);
     final Set<OsdId> down = new HashSet<>();
-    /** The ends of a link between OSDs that is cut; the map never knows. */
+    /** The ends of a link that is cut, between two OSDs or one and {@link ModelRpc#CALLER}; the map never knows. */
     List<String> cut = List.of();
     private final int racks;
     private final MetaState state = new MetaState(new MemoryRowStore());

@@ -46,7 +46,7 @@ final class ModelFaults {
             cure(cluster.any(ill));
             return;
         }
-        switch (cluster.random.nextInt(15)) {
+        switch (cluster.random.nextInt(16)) {
             case 0, 1 -> turn(disk, DiskState.AWAY);
             case 2 -> fillUp();
             case 3 -> turn(disk, DiskState.SUSPECT);
@@ -58,6 +58,7 @@ final class ModelFaults {
             case 10 -> rebalance();
             case 11, 12 -> rot(disk);
             case 13 -> cluster.cut = List.of(disk.osd.name(), cluster.any(cluster.disks).osd.name());
+            case 14 -> cluster.cut = List.of(disk.osd.name(), ModelRpc.CALLER);
             default -> cluster.addDisk(1 + cluster.random.nextInt(cluster.map().osds().size() + 1));
         }
     }

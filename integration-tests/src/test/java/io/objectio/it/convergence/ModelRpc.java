@@ -26,6 +26,8 @@ import java.util.function.BooleanSupplier;
 
 /** What a repair manager calls: the metadata, and OSDs that make a shard out of a copy or k others. Answers at once. */
 final class ModelRpc implements Rpc {
+    static final String CALLER = "repair";
+
     private final ModelCluster cluster;
     private final Runnable meanwhile;
     /** Few, in some runs: real groups are many pages long. */
@@ -79,8 +81,8 @@ final class ModelRpc implements Rpc {
     }
 
     private CompletableFuture<Message> serve(String address, Message request) {
-        if (request instanceof OsdRequest && cluster.down.contains(new OsdId(address))) {
-            return CompletableFuture.failedFuture(new RpcException(RpcException.Code.UNREACHABLE, address + " is down"));
+        if (request instanceof OsdRequest && (cluster.down.contains(new OsdId(address)) || cluster.cut.equals(List.of(address, CALLER)))) {
+            return CompletableFuture.failedFuture(new RpcException(RpcException.Code.UNREACHABLE, address + " is out of reach"));
         }
         return CompletableFuture.completedFuture(switch (request) {
             case MetaRequest.Submit submit -> new MetaResponse.Submitted(cluster.submit(submit.mutation()));

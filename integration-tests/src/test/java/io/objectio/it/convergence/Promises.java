@@ -40,7 +40,7 @@ final class Promises {
     void atRest() {
         always();
         each("it lacks a shard that a free disk could take", blob -> there(blob) == blob.group().slots().size() || !readable(blob)
-                || free(blob).allMatch(disk -> keptByAMove(blob, disk)));
+                || free(blob).allMatch(disk -> keptByAMove(blob, disk)) || blob.copies().stream().anyMatch(this::unproven));
         each("rot stays on a disk that takes shards", blob -> !readable(blob)
                 || blob.copies().stream().noneMatch(copy -> rotten(copy) && map.writable(copy.disk()) && only(blob, copy)));
         countsAreTrue();
@@ -97,6 +97,11 @@ final class Promises {
     private boolean couldBeDrained(NamedShards blob, NamedShards.Copy copy) {
         return row(copy.disk()).state() == DiskState.DRAINING && map.there(copy.disk()) && only(blob, copy) && couldMove(blob, copy)
                 && blob.row().exceptions().stream().allMatch(row -> row.index() == copy.shard().index()) && !anyUnreadable();
+    }
+
+    /** Rot that repair can neither look at nor have mended in place: for a mere finding no shard is moved. */
+    private boolean unproven(NamedShards.Copy copy) {
+        return rotten(copy) && !map.writable(copy.disk()) && cluster.cut.equals(List.of(row(copy.disk()).osd().name(), ModelRpc.CALLER));
     }
 
     private boolean anyUnreadable() { return !blobs.stream().allMatch(this::readable); }

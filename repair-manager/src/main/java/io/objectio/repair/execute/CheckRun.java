@@ -1,5 +1,6 @@
 package io.objectio.repair.execute;
 
+import org.jspecify.annotations.Nullable;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.OsdRow;
@@ -58,6 +59,8 @@ final class CheckRun implements TaskRun {
     private final Tools tools;
     private final Rebuilding rebuilding;
     private final List<RepairReport.Shard> report = new ArrayList<>();
+    /** Found bad on a disk that takes shards, whose OSD does not answer us. They are mended unseen, by a {@link Detours detour}: the OSD keeps one that is good. */
+    private final Set<ShardId> outOfReach = new HashSet<>();
     private String cause = "";
 
     CheckRun(RepairTask.Check task, Tools tools) {
@@ -101,7 +104,8 @@ final class CheckRun implements TaskRun {
         });
         List<BlobPlan> plans = new ArrayList<>();
         for (RepairBlob blob : rows.blobs()) {
-            Set<Integer> indexes = bad.stream().filter(shard -> shard.blob().equals(blob.row().blob())).map(ShardId::index)
+            Set<Integer> indexes = Stream.concat(bad.stream(), outOfReach.stream()).filter(shard -> shard.blob().equals(blob.row().blob()))
+                    .map(ShardId::index)
                     .collect(Collectors.toSet());
             CheckedBlob wanted = asked.get(blob.row().blob());
             plans.add(task.ofFindings() || wanted == null
@@ -119,12 +123,15 @@ final class CheckRun implements TaskRun {
         }
         Set<ShardId> mended = mendedInPlace(plans, made);
         Set<ShardId> good = Stream.concat(placed.stream(), mended.stream()).collect(Collectors.toSet());
+        outOfReach.stream().filter(shard -> !good.contains(shard) || wasMade(made.get(shard))).forEach(bad::add);
         new Completed(map, rows.group(), bad, good).count(plans, tools.figures());
         lost(map, seen, mended);
         if (!task.ofFindings()) {
             tools.meta().report(unmended(seen));
         }
     }
+
+    private static boolean wasMade(Rebuilding.@Nullable Made made) { return made != null && !made.sources().get().isEmpty(); }
 
     private static Set<ShardId> mendedInPlace(List<BlobPlan> plans, Map<ShardId, Rebuilding.Made> made) {
         return plans.stream().flatMap(plan -> plan.targets().stream().filter(target -> target.purpose() == Purpose.MEND)
@@ -165,6 +172,7 @@ final class CheckRun implements TaskRun {
                 }
             }
         }
+        outOfReach.clear();
         Map<DiskId, CompletableFuture<Message>> calls = new LinkedHashMap<>();
         byDisk.forEach((disk, shards) -> {
             Optional<String> address = map.disk(disk).filter(_ -> map.readable(disk)).map(DiskRow::osd).flatMap(map::osd)
@@ -188,6 +196,9 @@ final class CheckRun implements TaskRun {
                             shard -> seen.put(shard, new Seen(State.UNKNOWN, Optional.of(call.getKey()), "its OSD answered " + answer)));
                 }
             } catch (ExecutionException e) {
+                if (task.ofFindings() && map.writable(call.getKey())) {
+                    outOfReach.addAll(shards);
+                }
                 shards.forEach(shard -> seen.put(shard,
                         new Seen(State.UNKNOWN, Optional.of(call.getKey()),
                                 "its OSD did not answer: " + Objects.requireNonNullElse(e.getCause(), e).getMessage())));
@@ -227,8 +238,8 @@ final class CheckRun implements TaskRun {
                         yield what.state() == State.DAMAGED ? what.detail() + "; " + why : why;
                     }
                     case Outcome.NotNow(var why) -> {
-                        cause = why;
-                        yield why;
+                        cause = outOfReach.contains(shard) ? what.detail() : why;
+                        yield cause;
                     }
                 };
                 rebuilt += problem.isEmpty() ? 1 : 0;

@@ -1,5 +1,6 @@
 package io.objectio.repair.execute;
 
+import io.objectio.common.id.CodingScheme;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.time.Ticker;
 import io.objectio.protocol.osd.RebuildBlob.Place;
@@ -29,20 +30,34 @@ final class Detours {
     private final Ticker ticker;
     /** By the address of the target's OSD. */
     private final Map<String, Detour> detours = new TreeMap<>();
+    /** Addresses whose last call had no answer. */
+    private final Set<String> silent = new HashSet<>();
 
     Detours(Ticker ticker) { this.ticker = ticker; }
 
-    /** A disk of each other OSD that may be tried, sources first. None where the map explains the failure: then nobody would do better. */
+    /**
+     * The plans that other OSDs are tried with: two, as one may be past repair. None where the map explains the failure, as nobody would do better. If their maker is silent,
+     * the first one in any case: a cursor waits at a blob until some OSD has said that it cannot be made.
+     */
+    List<BlobPlan> probes(ClusterMap map, List<BlobPlan> plans, CodingScheme scheme) {
+        List<BlobPlan> writable = plans.stream().filter(plan -> map.writable(plan.firstTarget().disk())).toList();
+        List<BlobPlan> hopeful = writable.stream()
+                .filter(plan -> plan.hopeful(scheme) && there(map, plan).map(Place::index).distinct().count() >= scheme.k()).toList();
+        return Stream.concat(hopeful.isEmpty() ? Stream.empty() : Stream.of(hopeful.getFirst(), hopeful.getLast()),
+                writable.stream().limit(1).filter(plan -> isSilent(plan.firstTarget().address()))).distinct().toList();
+    }
+
+    private static Stream<Place> there(ClusterMap map, BlobPlan plan) {
+        return plan.sources().stream().filter(source -> map.there(source.disk()));
+    }
+
+    /** A disk of each other OSD that may be tried, sources first. */
     static List<Place> candidates(ClusterMap map, BlobPlan plan, int k) {
         Place target = plan.firstTarget();
-        List<Place> there = plan.sources().stream().filter(source -> map.there(source.disk())).toList();
-        if (!map.writable(target.disk()) || there.stream().map(Place::index).distinct().count() < k) {
-            return List.of();
-        }
         Set<String> seen = new HashSet<>(Set.of(target.address()));
         Stream<Place> bystanders = map.disks().stream().filter(disk -> map.there(disk.id()))
                 .map(disk -> new Place(target.index(), disk.id(), map.osd(disk.osd()).orElseThrow().address()));
-        return Stream.concat(there.stream(), bystanders).filter(source -> seen.add(source.address())).limit(k).toList();
+        return Stream.concat(there(map, plan), bystanders).filter(source -> seen.add(source.address())).limit(k).toList();
     }
 
     /** Whose OSD is to be asked for shards that go there: as a rule the target's own. */
@@ -65,6 +80,16 @@ final class Detours {
             detours.remove(target.address());
         }
     }
+
+    synchronized void called(String address, boolean answered) {
+        if (answered) {
+            silent.remove(address);
+        } else {
+            silent.add(address);
+        }
+    }
+
+    synchronized boolean isSilent(String address) { return silent.contains(address); }
 
     /** To be appended to why repair goes at its speed; empty without detours. */
     synchronized String reason() {

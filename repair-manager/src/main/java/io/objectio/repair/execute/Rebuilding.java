@@ -132,18 +132,16 @@ final class Rebuilding {
     boolean wasRemoved(BlobId blob) { return removed.contains(blob); }
 
     /**
-     * Tries other OSDs with two blobs, as one may be past repair, and gives the rest to the first that makes either. If none does: what those two lack
+     * Tries other OSDs with a few blobs, and gives the rest to the first that makes any. If none does: what those few lack
      * where the most sources answer, as the cursor waits for a link but not for a blob that is past repair.
      */
     private Map<ShardId, Made> byDetour(List<BlobPlan> plans, CodingScheme scheme, boolean endangered)
             throws OutOfReachException, InterruptedException {
         ClusterMap map = meta.map(plans.getFirst().blob().row().pgEpoch());
-        List<BlobPlan> hopeful = plans.stream().filter(plan -> plan.hopeful(scheme) && !Detours.candidates(map, plan, scheme.k()).isEmpty())
-                .toList();
-        if (hopeful.isEmpty()) {
+        List<BlobPlan> probes = detours.probes(map, plans, scheme);
+        if (probes.isEmpty()) {
             return Map.of();
         }
-        List<BlobPlan> probes = Stream.of(hopeful.getFirst(), hopeful.getLast()).distinct().toList();
         Map<ShardId, Made> lacking = new HashMap<>();
         for (Place via : Detours.candidates(map, probes.getFirst(), scheme.k())) {
             Map<ShardId, Made> made = ask(probes, _ -> via, scheme, endangered);
@@ -176,6 +174,10 @@ final class Rebuilding {
                         ? "repair was paused or limited, or a disk fell ill"
                         : gate.banned(batch.disk()).orElse("the disk failed a moment ago");
                 all(batch, new Outcome.NotNow(why), made);
+                // Else the task that has earned the ban would be the only one to look for a detour, and its blobs may be past repair.
+                if (!recalled && detours.isSilent(batch.maker().address())) {
+                    cutOff.addAll(batch.plans());
+                }
             } else {
                 calls.add(call(batch, scheme, pass.get(), made));
             }
@@ -227,6 +229,7 @@ final class Rebuilding {
         figures.began(objects);
         return rpc.call(batch.maker().address(), request, config.deadline()).handle((answer, failure) -> {
             figures.ended(objects);
+            detours.called(batch.maker().address(), failure == null);
             if (failure != null) {
                 // Banned first, or the next call would take its place and wait as long.
                 refused(batch, String.valueOf(failure.getMessage()), made);

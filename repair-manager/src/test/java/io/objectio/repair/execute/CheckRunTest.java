@@ -113,12 +113,33 @@ class CheckRunTest {
     void whatCannotBeLookedAtWaits(boolean away) throws Exception {
         cluster.rot(1);
         cluster.states.put(1, away ? DiskState.AWAY : DiskState.HEALTHY);
-        cluster.down = OsdRequest.VerifyShards.class::isInstance;
+        cluster.down = OsdRequest.class::isInstance;
         var task = new RepairTask.Check(1, 1, List.of(new RepairTask.CheckedBlob(PG, blob(1), List.of(0))));
         TaskRun.Result result = new CheckRun(task, tools).run();
         assertThat(result.progress()).isFalse();
         assertThat(result.cause()).startsWith(away ? "its disk is away" : "its OSD did not answer");
         assertThat(result.shards()).singleElement().matches(shard -> !shard.good() && !shard.lasting());
         assertThat(cluster.place(blob(1), 0)).hasValue(disk(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @DisplayName("R9, R25: damage on an OSD that the worker does not reach is mended by another one; a false alarm counts for nothing")
+    void damageOutOfReachIsMendedUnseen(boolean damaged) throws Exception {
+        if (damaged) {
+            cluster.rot(1);
+        }
+        cluster.cut.addAll(List.of("worker", "osd1"));
+        assertThat(checkTheFirstShard(1).disk()).hasValue(disk(1));
+        assertThat(cluster.lacking()).isEmpty();
+        assertThat(tools.figures().objects()).isEqualTo(damaged ? 1 : 0);
+    }
+
+    @Test
+    void aPassRebuildsNothingThatItCouldNotLookAt() throws Exception {
+        cluster.cut.addAll(List.of("worker", "osd1"));
+        var task = new RepairTask.Check(1, RepairTask.Check.OF_PASS, List.of(new RepairTask.CheckedBlob(PG, blob(1), List.of(0))));
+        assertThat(new CheckRun(task, tools).run().shards().getFirst().problem()).contains("did not answer");
+        assertThat(cluster.rebuilds).isZero();
     }
 }

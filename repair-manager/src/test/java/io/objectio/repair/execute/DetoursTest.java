@@ -1,5 +1,12 @@
 package io.objectio.repair.execute;
 
+import org.junit.jupiter.api.DisplayName;
+import io.objectio.repair.execute.Rebuilding.Made;
+import io.objectio.common.id.ShardId;
+import io.objectio.protocol.meta.Finding;
+import java.util.stream.Stream;
+import java.util.List;
+import io.objectio.repair.plan.Outcome;
 import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,5 +50,18 @@ class DetoursTest {
         RepairPlanner planner = new RepairPlanner(cluster.map(), cluster.map().pgs().getFirst(), 1);
         BlobPlan mending = planner.plan(cluster.row(FakeCluster.blob(1)), Set.of(0), false);
         assertThat(Detours.candidates(cluster.map(), mending, 4)).extracting(Place::address).containsExactly("osd2", "osd3", "osd4");
+    }
+
+    @Test
+    @DisplayName("R9: of two tries in vain the damage that either has met is reported")
+    void keepsTheFindingsOfBothTries() {
+        Outcome inVain = new Outcome.Unrepairable("too few", true);
+        List<Finding> found = Stream.of(0, 1)
+                .map(index -> new Finding(new ShardId(FakeCluster.PG, FakeCluster.blob(1), index), disk(index + 1), Finding.Kind.CORRUPT))
+                .toList();
+        Made direct = new Made(inVain, List::of, found.subList(0, 1), Set.of(disk(2), disk(3)));
+        Made around = new Made(inVain, List::of, found.subList(1, 2), Set.of(disk(1)));
+
+        assertThat(direct.after(around)).extracting(Made::damaged, Made::silent).containsExactly(found, around.silent());
     }
 }

@@ -196,6 +196,34 @@ class HeldUpMoveTest {
         assertThat(cluster.lacking()).filteredOn(shard -> shard.index() == 2).containsExactly(new ShardId(PG, blob(1), 2));
     }
 
+    @Test
+    @DisplayName("R25: nor does one that is known to be past repair, where the worker does not reach the target")
+    void theCursorPassesALostBlobWhoseTargetIsOutOfReach() throws Exception {
+        cluster.blobBytes = 1 << 30;
+        cluster.lose(3, 7);
+        cluster.states.putAll(Map.of(1, DiskState.FULL, 4, DiskState.AWAY));
+        cluster.cut.addAll(List.of("osd4", "worker"));
+        neverWritten(1);
+
+        move();
+
+        assertThat(cluster.lacking()).filteredOn(shard -> shard.index() == 2).containsExactly(new ShardId(PG, blob(1), 2));
+    }
+
+    @Test
+    @DisplayName("R25: a target that another task did not reach is left alone, and gets its shards by a detour")
+    void aBanForSilenceDoesNotHideTheDetour() throws Exception {
+        cluster.lose(3, 7);
+        cluster.cut.addAll(List.of("osd4", "worker"));
+        Tools tools = cluster.tools(() -> 0);
+        tools.gate().failed(disk(7), "down");
+        tools.detours().called("osd4", false);
+
+        new MoveRun(new RepairTask.Move(1, 1, PG), tools).run();
+
+        assertThat(cluster.lacking()).isEmpty();
+    }
+
     private void neverWritten(int counter) {
         cluster.on(disk(1)).remove(new ShardId(PG, blob(counter), 0));
         cluster.blobs.get(blob(counter)).put(0, Optional.empty());
