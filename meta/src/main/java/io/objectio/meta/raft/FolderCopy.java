@@ -1,6 +1,6 @@
 package io.objectio.meta.raft;
 
-import java.util.function.Consumer;
+import org.apache.ratis.util.function.CheckedSupplier;
 import io.objectio.common.files.FileLookup;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.ExitCode;
@@ -43,10 +43,15 @@ public final class FolderCopy {
         void await(long index) throws IOException;
     }
 
+    /** Runs a refresh of that copy, or refuses to: the {@link Salvage} writes there too. */
+    interface Turn {
+        LogPosition take(Path copy, CheckedSupplier<LogPosition, IOException> refresh) throws IOException;
+    }
+
     private final Path member;
     private final UUID group;
     private final Synced synced;
-    private final Consumer<Path> made;
+    private final Turn turn;
     private final Mending mending;
     private final CopyScrub scrub;
     /** Segments that this instance has written, by first index; what an earlier one left may end in entries that the member has lost since. */
@@ -54,14 +59,14 @@ public final class FolderCopy {
     /** The first index of the latest of them. */
     private long reached = -1;
 
-    /** copies: asked for a file that is damaged at the member. group: the one that the member is in. made: hears of each copy that is brought up to date. */
-    FolderCopy(Path member, List<Path> copies, UUID group, Synced synced, Consumer<Path> made) {
+    /** copies: asked for a file that is damaged at the member. group: the one that the member is in. */
+    FolderCopy(Path member, List<Path> copies, UUID group, Synced synced, Turn turn) {
         this.mending = new Mending(Stream.concat(Stream.of(member), copies.stream()).toList());
         this.scrub = new CopyScrub(mending, current(group));
         this.member = member;
         this.group = group;
         this.synced = synced;
-        this.made = made;
+        this.turn = turn;
     }
 
     static Path current(UUID group) { return Path.of(RAFT, group.toString(), CURRENT); }
@@ -104,7 +109,7 @@ public final class FolderCopy {
     public LogPosition refresh(Path copy) throws IOException {
         for (int tries = 1;; tries++) {
             try {
-                return refreshOnce(copy);
+                return turn.take(copy, () -> refreshOnce(copy));
             } catch (NoSuchFileException e) {
                 // The member renames a segment that is full, and removes old ones and old checkpoints.
                 if (tries == MAX_TRIES) {
@@ -140,7 +145,6 @@ public final class FolderCopy {
         here.retain(1);
         dropBefore(log, checkpoint.position().index());
         link(copy).show(last);
-        made.accept(copy);
         scrub.step(copy, taken);
         return last;
     }

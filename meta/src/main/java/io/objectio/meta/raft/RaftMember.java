@@ -280,7 +280,7 @@ public final class RaftMember<R> implements AutoCloseable {
 
     /** Makes copies of this member's folder; of use also after the member was closed. */
     public FolderCopy folderCopy() {
-        return new FolderCopy(config.directory(), config.copies(), self().group(), this::awaitSynced, running().salvage()::copiedTo);
+        return new FolderCopy(config.directory(), config.copies(), self().group(), this::awaitSynced, running().salvage()::refresh);
     }
 
     /** What is applied is committed, and what is committed is synced here in a group of one. After a clean stop all is. */

@@ -1,8 +1,8 @@
 package io.objectio.meta.raft;
 
+import org.apache.ratis.util.function.CheckedSupplier;
 import java.io.Closeable;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.NavigableMap;
@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,17 +41,27 @@ final class Salvage implements Closeable {
 
     private final Path member;
     private final Identity self;
-    private final Set<Path> copies = ConcurrentHashMap.newKeySet();
+    /** The member's folder and its copies, each with the lock of who writes there. */
+    private final Map<Path, Object> folders = new ConcurrentHashMap<>();
     private final List<Held> held = new ArrayList<>();
     private boolean closed;
+    private volatile boolean lost;
 
     Salvage(Path member, Identity self) {
         this.member = member;
         this.self = self;
+        folders.put(member, new Object());
     }
 
-    /** That folder has a copy of the member's. */
-    void copiedTo(Path copy) { copies.add(copy); }
+    /** A {@link FolderCopy.Turn}. Once the log is lost, what is at the member's path is anybody's guess, and no copy goes by it. */
+    LogPosition refresh(Path copy, CheckedSupplier<LogPosition, IOException> refresh) throws IOException {
+        synchronized (folders.computeIfAbsent(copy, _ -> new Object())) {
+            if (lost) {
+                throw new IOException("the log in " + member + " is not the one that was written; " + copy + " stays as it is");
+            }
+            return refresh.get();
+        }
+    }
 
     /** The log goes on in this file, behind the one that was held last. */
     synchronized void hold(Path segment, long start) throws IOException {
@@ -79,13 +88,21 @@ final class Salvage implements Closeable {
 
     /** Does what it can and logs the rest. Each folder has a thread of its own, as its disk may hang. */
     synchronized void putBack() {
+        lost = true;
+        if (held.isEmpty()) {
+            return;
+        }
         try {
             NavigableMap<Long, byte[]> segments = new TreeMap<>();
             for (Held segment : held) {
                 segments.put(segment.start(), segment.read());
             }
-            List<Thread> writers = Stream.concat(Stream.of(member), copies.stream()).filter(_ -> !segments.isEmpty())
-                    .map(folder -> Thread.ofPlatform().name("meta-salvage").daemon().start(() -> putBack(segments, folder))).toList();
+            List<Thread> writers = new ArrayList<>();
+            folders.forEach((folder, lock) -> writers.add(Thread.ofPlatform().name("meta-salvage").daemon().start(() -> {
+                synchronized (lock) {
+                    putBack(segments, folder);
+                }
+            })));
             for (Thread writer : writers) {
                 if (!writer.join(PATIENCE)) {
                     log.warn("a folder is slow to take the end of the metadata log, and is not waited for");

@@ -211,7 +211,7 @@ class FolderCopyTest {
             if (Files.exists(open.file())) {
                 Files.move(open.file(), open.file().resolveSibling("log_" + open.start() + "-" + last));
             }
-        }, _ -> {});
+        }, (_, refresh) -> refresh.get());
 
         copies.refresh(copy());
 

@@ -61,7 +61,9 @@ class MendingTest {
         return files.resolve(CheckpointManifest.read(files).files().getFirst().name());
     }
 
-    private FolderCopy anotherMaker(Path... copies) { return new FolderCopy(member, List.of(copies), group, _ -> {}, _ -> {}); }
+    private FolderCopy anotherMaker(Path... copies) {
+        return new FolderCopy(member, List.of(copies), group, _ -> {}, (_, refresh) -> refresh.get());
+    }
 
     private void assertLogIsLeftAloneBy(Path copy) throws IOException {
         byte[] before = Files.readAllBytes(log(member));

@@ -157,6 +157,21 @@ class SalvageTest {
         assertThat(FolderCopy.logOf(copy)).extracting(SurvivingLog::last, SurvivingLog::reached).containsExactly(copied, copied.index());
     }
 
+    @Test
+    void noCopyIsRefreshedFromAFolderWithAGap() throws Exception {
+        Path backup = copyOfTheLog();
+        fillSegments(2);
+        Path copy = directory.resolve("copy");
+        FolderCopy copies = member.raft().folderCopy();
+        copies.refresh(copy);
+        exchangeTheLogFor(backup);
+
+        failAtAWrite();
+
+        assertThatThrownBy(() -> copies.refresh(copy)).hasMessageContaining("stays as it is");
+        assertThat(FolderCopy.logOf(copy).problem()).isEmpty();
+    }
+
     /** The members of a group have the same names for their files. */
     @Test
     void theFolderOfAnotherMemberIsLeftAsItIs() throws Exception {
