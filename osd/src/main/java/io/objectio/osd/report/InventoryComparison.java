@@ -1,5 +1,6 @@
 package io.objectio.osd.report;
 
+import java.util.stream.Collectors;
 import io.objectio.osd.segment.LogDamage;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
@@ -133,10 +134,10 @@ final class InventoryComparison {
         return store.list(before.upTo(), PAGE, true).thenCompose(entries -> {
             Optional<ShardId> upTo = entries.size() == PAGE ? Optional.of(entries.getLast().shard()) : Optional.empty();
             // The index has what the start found damaged, too.
-            List<LogDamage> damage = store.replayStatus().damage();
+            Map<Long, List<LogDamage>> damage = store.replayStatus().damage().stream().collect(Collectors.groupingBy(LogDamage::segment));
             List<ShardId> present = entries.stream()
                     .filter(entry -> !entry.lost()
-                            && damage.stream().noneMatch(one -> one.touches(entry.shard(), entry.segment(), entry.offset())))
+                            && damage.getOrDefault(entry.segment(), List.of()).stream().noneMatch(one -> one.covers(entry.offset())))
                     .map(ShardEntry::shard).toList();
             return ask(new MetaRequest.CompareInventory(store.identity().disk(), before.upTo(), upTo, present))
                     .thenCompose(answer -> stillMissing(store, answer.missing(), List.of())

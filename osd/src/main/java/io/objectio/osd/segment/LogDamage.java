@@ -9,8 +9,8 @@ import java.util.Optional;
  * @param shard whose they were, where a header still says so; otherwise the shards are unknown and found by comparison with meta
  */
 public record LogDamage(long segment, long offset, long length, Optional<ShardId> shard, String what) {
-    /** May it have hit this shard, whose record begins at that place? */
-    public boolean touches(ShardId stored, long inSegment, long at) {
-        return shard.map(stored::equals).orElse(inSegment == segment && at >= offset && at < offset + length);
+    /** Does it hold the beginning of the record at that place of its segment? */
+    public boolean covers(long recordOffset) {
+        return recordOffset >= offset && recordOffset < offset + length;
     }
 }

@@ -90,7 +90,7 @@ public final class LogReplay {
         long present = endOfGroupsBefore(from);
         if (present < from.offset()) {
             damage.add(new LogDamage(from.segment(), present, from.offset() - present, Optional.empty(),
-                    "the log ends before what was synced"));
+                    "no whole group ends where the synced log did"));
         }
         for (Map.Entry<Long, Long> entry : known.entrySet()) {
             long sequence = entry.getKey();
@@ -115,14 +115,20 @@ public final class LogReplay {
         return new Result(replayed, torn, damage, end);
     }
 
-    /** The file's length does not tell, as it is written in advance. */
+    /** The file's length does not tell, as it is written in advance. The start needs none of these bytes, so a bad sector only puts the segment in doubt. */
     private long endOfGroupsBefore(ReplayPosition position) throws DiskIoException {
         Optional<Segment> held = segments.hold(position.segment());
         if (held.isEmpty()) {
             return 0;
         }
-        try (SegmentScanner scanner = new SegmentScanner(held.get(), badSectors::read)) {
+        try (SegmentScanner scanner = new SegmentScanner(held.get(), (segment, target, offset) -> segment.file().read(target, offset))) {
             return scanner.endOfGroupsBefore(position.offset());
+        } catch (DiskIoException e) {
+            if (e.kind() != DiskIoException.Kind.FAILED) {
+                throw e;
+            }
+            log.warn("the end of the log cannot be read segment={} cause=\"{}\"", position.segment(), e.getMessage());
+            return 0;
         } finally {
             held.get().letGo();
         }

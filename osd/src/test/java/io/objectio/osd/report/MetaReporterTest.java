@@ -37,7 +37,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -351,8 +350,8 @@ class MetaReporterTest {
             store.put(Shards.put(shard, Shards.bytes(1, 100))).join();
         }
         store.corrupt.add(Shards.id(1));
-        // the second was written again since
-        store.damage = Stream.of(Shards.id(1), Shards.id(2)).map(shard -> new LogDamage(1, 0, 100, Optional.of(shard), "bad")).toList();
+        // All lie there; the others can be read all the same.
+        store.damage = List.of(new LogDamage(1, 0, 100, Optional.empty(), "bad"));
         meta.lacking = shards;
         reporter.start();
         reporter.compare(store);

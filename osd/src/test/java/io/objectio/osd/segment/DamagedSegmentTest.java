@@ -224,4 +224,11 @@ class DamagedSegmentTest {
             }
         }
     }
+
+    @Test
+    void aBadSectorInWhatTheIndexHasDoesNotFailTheStart() throws Exception {
+        LogHarness harness = written.copy(2);
+        harness.disk.spoil(FILE, end - PAGE);
+        assertThat(harness.open().damage()).singleElement().matches(damage -> damage.covers(end - PAGE));
+    }
 }
