@@ -24,6 +24,7 @@ final class Convergence {
     private final ModelFaults faults;
     private final ModelWriter writer;
     private final Chores chores;
+    private final ModelOperator operator;
     private final ModelRpc rpc;
     private TaskRunner worker;
     private int faultsLeft;
@@ -35,6 +36,7 @@ final class Convergence {
         this.faults = new ModelFaults(cluster);
         this.writer = new ModelWriter(cluster);
         this.chores = new Chores(cluster);
+        this.operator = new ModelOperator(cluster);
         this.rpc = new ModelRpc(cluster, this::meanwhile);
         this.worker = new TaskRunner(rpc, cluster.time, 0);
     }
@@ -55,6 +57,7 @@ final class Convergence {
                 worker.step();
             }
             rpc.calm();
+            operator.resume();
             faults.tell();
             new Promises(cluster).always();
             heal().atRest();
@@ -93,6 +96,8 @@ final class Convergence {
             overtake();
         } else if (dice < 54) {
             rpc.deliverOne();
+        } else if (dice < 58) {
+            operator.order();
         }
     }
 
@@ -106,11 +111,16 @@ final class Convergence {
         overtaking = false;
     }
 
-    /** With one scrub and one sweep, which are days apart in a store. */
+    /** With one scrub, or passes in its place, and one sweep, which are days apart in a store. */
     private Promises heal() {
         comeToRest();
-        chores.scrub();
+        if (cluster.cut.contains(ModelRpc.CALLER) || cluster.random.nextInt(2) == 0) {
+            chores.scrub();
+        } else {
+            operator.passOverAllOsds();
+        }
         comeToRest();
+        assertThat(operator.settings().passes()).as("passes that do not end").isEmpty();
         chores.sweep();
         comeToRest();
         return new Promises(cluster);

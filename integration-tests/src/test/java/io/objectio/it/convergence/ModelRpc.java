@@ -46,7 +46,7 @@ final class ModelRpc implements Rpc {
 
     int shardsMade() { return shardsMade; }
 
-    /** From now on some requests to the metadata arrive once more, later, and some to OSDs only after their caller has given up. */
+    /** From now on some requests to the metadata arrive once more, later, and some to OSDs only after their caller has given up, or are refused. */
     void becomeUnreliable() {
         unreliable = true;
     }
@@ -71,6 +71,9 @@ final class ModelRpc implements Rpc {
         meanwhile.run();
         if (!unreliable || cluster.random.nextInt(8) > 0) {
             return serve(address, request);
+        }
+        if (request instanceof OsdRequest && cluster.random.nextInt(3) == 0) {
+            return CompletableFuture.completedFuture(new OsdResponse.Refused(OsdResponse.Reason.BUSY, "later"));
         }
         underWay.add(() -> {
             var _ = serve(address, request);

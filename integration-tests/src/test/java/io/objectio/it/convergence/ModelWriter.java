@@ -28,6 +28,7 @@ import java.util.Optional;
 
 /** Puts objects where a gateway would, which now and then finds a disk slow. They are large, so that a move takes several steps. */
 final class ModelWriter {
+    static final String BUCKET = "bucket";
     private static final long BYTES = 4 * ModelDisk.SHARD_BYTES;
     /** So few that some objects are overwritten. */
     private static final int KEYS = 100;
@@ -42,7 +43,7 @@ final class ModelWriter {
         this.cluster = cluster;
         this.chooser = new PgChooser(cluster.random);
         restart();
-        this.bucket = ((MutationAnswer.BucketCreated) submit(new Mutation.CreateBucket("bucket", StateDriver.ACCOUNT, "us-east-1")))
+        this.bucket = ((MutationAnswer.BucketCreated) submit(new Mutation.CreateBucket(BUCKET, StateDriver.ACCOUNT, "us-east-1")))
                 .bucket();
     }
 
