@@ -110,7 +110,10 @@ final class ModelRpc implements Rpc {
         if (!cluster.works(disk)) {
             return new ShardCheck.Unreadable(shard, "no answer");
         }
-        return disk.rotten.contains(shard) ? new ShardCheck.Corrupt(shard, shard.index() + 1, 0) : new ShardCheck.Missing(shard);
+        // Some of what is rotten has vanished instead, which nobody has told either.
+        return disk.rotten.contains(shard) && shard.blob().counter() % 3 > 0
+                ? new ShardCheck.Corrupt(shard, shard.index() + 1, 0)
+                : new ShardCheck.Missing(shard);
     }
 
     private RebuildResult rebuild(String maker, RebuildBlob blob) {

@@ -40,10 +40,13 @@ final class Promises {
     void atRest() {
         always();
         each("it lacks a shard that a free disk could take", blob -> there(blob) == blob.group().slots().size() || !readable(blob)
-                || free(blob).allMatch(disk -> keptByAMove(blob, disk)) || blob.copies().stream().anyMatch(this::unproven));
+                || free(blob).allMatch(disk -> keptByAMove(blob, disk))
+                || blob.copies().stream().anyMatch(copy -> rotten(copy) && beyondProof(copy.disk())));
         each("rot stays on a disk that takes shards", blob -> !readable(blob)
                 || blob.copies().stream().noneMatch(copy -> rotten(copy) && map.writable(copy.disk()) && only(blob, copy)));
-        countsAreTrue();
+        if (map.disks().stream().map(DiskRow::id).noneMatch(this::beyondProof)) {
+            countsAreTrue();
+        }
         each("it keeps a disk from being drained", blob -> blob.copies().stream().noneMatch(copy -> couldBeDrained(blob, copy)));
     }
 
@@ -99,9 +102,9 @@ final class Promises {
                 && blob.row().exceptions().stream().allMatch(row -> row.index() == copy.shard().index()) && !anyUnreadable();
     }
 
-    /** Rot that repair can neither look at nor have mended in place: for a mere finding no shard is moved. */
-    private boolean unproven(NamedShards.Copy copy) {
-        return rotten(copy) && !map.writable(copy.disk()) && cluster.cut.equals(List.of(row(copy.disk()).osd().name(), ModelRpc.CALLER));
+    /** Repair can neither look at its shards nor have them mended in place: a finding there stays open, and counts, true or not. */
+    private boolean beyondProof(DiskId disk) {
+        return map.there(disk) && !map.writable(disk) && cluster.cut.equals(List.of(row(disk).osd().name(), ModelRpc.CALLER));
     }
 
     private boolean anyUnreadable() { return !blobs.stream().allMatch(this::readable); }
