@@ -200,7 +200,7 @@ public final class FolderCopy {
         if (segment.end().filter(end -> end == known.last().index()).isPresent() && Files.exists(closed)) {
             return known.last();
         }
-        Written have = Files.exists(open) ? known : Written.NOTHING;
+        Written have = Files.exists(open) && Files.size(open) >= known.bytes() ? known : Written.NOTHING;
         SegmentScan scan = SegmentScan.read(segment.file(), have.bytes());
         LogPosition last = scan.positions().isEmpty() ? have.last() : scan.positions().getLast();
         refuseDamaged(segment, scan, last);

@@ -145,6 +145,28 @@ class FolderCopyTest {
         assertRestores(6);
     }
 
+    @Test
+    void aCopyWhoseLogWasCutIsNotContinuedBehindTheHole() throws Exception {
+        try (Members.Member running = Members.startAlone(directory.resolve("member"))) {
+            running.awaitReady();
+            put(running, 1);
+            running.raft().checkpoint().get(20, TimeUnit.SECONDS);
+            FolderCopy copies = running.raft().folderCopy();
+            put(running, 2);
+            copies.refresh(copy());
+            while (!copies.isScrubbed()) {
+                copies.refresh(copy());
+            }
+            Path open = LogFolder.segments(copy().resolve(FolderCopy.current(running.raft().self().group()))).getLast().file();
+            Files.write(open, SegmentScan.HEADER);
+            put(running, 1);
+
+            copies.refresh(copy());
+
+            assertRestores(4);
+        }
+    }
+
     /** Ratis gives the open segment another name; an instance of later does not trust what an earlier one has copied of it. */
     @Test
     void goesOnWithTheCopyOfAnEarlierStart() throws Exception {
