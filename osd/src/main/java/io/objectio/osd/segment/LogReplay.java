@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *   that they were synced                                by themselves are applied
  * bad bytes, and no good group after them               a torn tail: never acknowledged, cut
  * the same with a bad sector in them                    cut, and damage too: it may have been acknowledged
- * no whole group ends where the index stands           damage: an older copy of the file, or a device that has lost what it called synced
+ * no whole group ends where the index stands           damage, see {@link LostEnd}
  * groups are missing                                   damage, unless a compaction's checkpoint follows: the index was being made anew at a crash
  * </pre>
  *
@@ -87,11 +87,7 @@ public final class LogReplay {
         segments.scan();
         ReplayPosition from = table.position();
         NavigableMap<Long, Long> known = segments.known().tailMap(from.segment(), true);
-        long present = endOfGroupsBefore(from);
-        if (present < from.offset()) {
-            damage.add(new LogDamage(from.segment(), present, from.offset() - present, Optional.empty(),
-                    "no whole group ends where the synced log did"));
-        }
+        damage.addAll(LostEnd.before(from, segments));
         for (Map.Entry<Long, Long> entry : known.entrySet()) {
             long sequence = entry.getKey();
             Optional<Segment> held = segments.hold(sequence);
@@ -113,25 +109,6 @@ public final class LogReplay {
         finish(known);
         table.drain();
         return new Result(replayed, torn, damage, end);
-    }
-
-    /** The file's length does not tell, as it is written in advance. The start needs none of these bytes, so a bad sector only puts the segment in doubt. */
-    private long endOfGroupsBefore(ReplayPosition position) throws DiskIoException {
-        Optional<Segment> held = segments.hold(position.segment());
-        if (held.isEmpty()) {
-            return 0;
-        }
-        try (SegmentScanner scanner = new SegmentScanner(held.get(), (segment, target, offset) -> segment.file().read(target, offset))) {
-            return scanner.endOfGroupsBefore(position.offset());
-        } catch (DiskIoException e) {
-            if (e.kind() != DiskIoException.Kind.FAILED) {
-                throw e;
-            }
-            log.warn("the end of the log cannot be read segment={} cause=\"{}\"", position.segment(), e.getMessage());
-            return 0;
-        } finally {
-            held.get().letGo();
-        }
     }
 
     private void scan(Segment segment, SegmentScanner scanner, long from) throws DiskIoException, IndexException {

@@ -186,9 +186,7 @@ class DamagedSegmentTest {
                 harness.log().countPage();
             }
             byte[] right = harness.disk.content(FILE);
-            byte[] zeroed = right.clone();
-            Arrays.fill(zeroed, SegmentHeader.GROUPS_AT + 2 * PAGE, zeroed.length, (byte) 0);
-            harness.disk.plant(FILE, zeroed);
+            zero(harness, FILE, SegmentHeader.GROUPS_AT + 2 * PAGE);
             assertThat(compact(harness)).as("counted: %s", counted).isInstanceOf(Result.Damaged.class);
 
             harness.disk.plant(FILE, right);
@@ -215,11 +213,10 @@ class DamagedSegmentTest {
         for (long group = SegmentHeader.GROUPS_AT; group < end; group += PAGE) {
             for (long zerosFrom : List.of(group, group + GroupHeader.BYTES + 8)) {
                 LogHarness harness = written.copy(2);
-                byte[] zeroed = harness.disk.content(FILE);
-                Arrays.fill(zeroed, (int) zerosFrom, zeroed.length, (byte) 0);
-                harness.disk.plant(FILE, zeroed);
+                zero(harness, FILE, zerosFrom);
 
-                assertThat(harness.open().damage()).as("from %d", zerosFrom).extracting(LogDamage::offset, LogDamage::length)
+                assertThat(harness.open().damage()).as("from %d", zerosFrom).filteredOn(damage -> damage.segment() == SEGMENT)
+                        .extracting(LogDamage::offset, LogDamage::length)
                         .containsExactly(tuple(group, end - group));
             }
         }
@@ -229,6 +226,27 @@ class DamagedSegmentTest {
     void aBadSectorInWhatTheIndexHasDoesNotFailTheStart() throws Exception {
         LogHarness harness = written.copy(2);
         harness.disk.spoil(FILE, end - PAGE);
-        assertThat(harness.open().damage()).singleElement().matches(damage -> damage.covers(end - PAGE));
+        assertThat(harness.open().damage()).anyMatch(damage -> damage.segment() == SEGMENT && damage.covers(end - PAGE));
+    }
+
+    @Test
+    @DisplayName("D20: older copies of the last segments: the one that was being written then has lost its end too")
+    void theSegmentBeforeOneWithoutGroupsIsInDoubtBehindItsLastGroup() throws Exception {
+        LogHarness harness = reopened(written);
+        harness.group(put(8));
+        harness.log().checkpoint();
+        Path last = new DiskLayout(LogHarness.ROOT).segment(harness.log().currentSegment());
+        LogHarness older = harness.copy(3);
+        zero(older, FILE, end - 2 * PAGE);
+        zero(older, last, SegmentHeader.GROUPS_AT);
+
+        assertThat(older.open().damage()).extracting(LogDamage::segment, LogDamage::offset)
+                .containsExactly(tuple(SEGMENT + 1, (long) SegmentHeader.GROUPS_AT), tuple(SEGMENT, end - 2 * PAGE));
+    }
+
+    private static void zero(LogHarness harness, Path file, long from) throws DiskIoException {
+        byte[] content = harness.disk.content(file);
+        Arrays.fill(content, (int) from, content.length, (byte) 0);
+        harness.disk.plant(file, content);
     }
 }
