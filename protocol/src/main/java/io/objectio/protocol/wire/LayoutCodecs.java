@@ -97,7 +97,7 @@ final class LayoutCodecs {
         switch (response) {
             case DrainPlan plan -> {
                 Fields.putOsd(out, plan.osd());
-                out.list(plan.disks(), AdminCodecs::putDisk).i64(plan.shards()).i64(plan.bytes()).i32(plan.groups())
+                out.list(plan.disks(), AdminFields::putDisk).i64(plan.shards()).i64(plan.bytes()).i32(plan.groups())
                         .i32(plan.groupsInAll());
                 putSurvival(out, plan.after());
                 out.text(plan.refusal()).bool(plan.done());
@@ -119,7 +119,7 @@ final class LayoutCodecs {
         return switch (type) {
             case MessageTypes.DRAIN_PLAN -> {
                 OsdId osd = Fields.getOsd(in);
-                List<Disk> disks = in.list(AdminCodecs::getDisk);
+                List<Disk> disks = in.list(AdminFields::getDisk);
                 long shards = in.i64();
                 long bytes = in.i64();
                 int groups = in.i32();
@@ -169,12 +169,12 @@ final class LayoutCodecs {
     }
 
     private static void putDrain(FieldWriter out, Drain drain) {
-        AdminCodecs.putDisk(out, drain.disk());
+        AdminFields.putDisk(out, drain.disk());
         out.i64(drain.left()).i64(drain.begun()).optional(drain.etaSeconds(), Fields::putLong);
     }
 
     private static Drain getDrain(FieldReader in) {
-        Disk disk = AdminCodecs.getDisk(in);
+        Disk disk = AdminFields.getDisk(in);
         long left = in.i64();
         long begun = in.i64();
         return new Drain(disk, left, begun, in.optional(Fields::getLong));

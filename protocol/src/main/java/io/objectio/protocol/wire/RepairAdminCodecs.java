@@ -72,7 +72,7 @@ final class RepairAdminCodecs {
             }
             case StartRepair(var scope) -> putScope(out, scope);
             case CancelRepair(var pass) -> out.i64(pass);
-            case RepairObject(var bucket, var key, var from) -> out.text(bucket).text(key).optional(from, AdminCodecs::putCursor);
+            case RepairObject(var bucket, var key, var from) -> out.text(bucket).text(key).optional(from, AdminFields::putCursor);
         }
     }
 
@@ -94,7 +94,7 @@ final class RepairAdminCodecs {
             case MessageTypes.REPAIR_OBJECT -> {
                 String bucket = in.text();
                 String key = in.text();
-                yield Optional.of(new RepairObject(bucket, key, in.optional(AdminCodecs::getCursor)));
+                yield Optional.of(new RepairObject(bucket, key, in.optional(AdminFields::getCursor)));
             }
             default -> Optional.empty();
         };
@@ -109,7 +109,7 @@ final class RepairAdminCodecs {
             case RepairStarted(var pass, var scope) -> out.i64(pass).text(scope);
             case ObjectRepaired(var bucket, var key, var k, var m, var healthy, var shards, var next) ->
                 out.text(bucket).text(key).u8(k).u8(m)
-                        .bool(healthy).list(shards, RepairAdminCodecs::putShard).optional(next, AdminCodecs::putCursor);
+                        .bool(healthy).list(shards, RepairAdminCodecs::putShard).optional(next, AdminFields::putCursor);
         }
     }
 
@@ -137,7 +137,7 @@ final class RepairAdminCodecs {
                 int m = in.u8();
                 boolean healthy = in.bool();
                 yield Optional.of(new ObjectRepaired(bucket, key, k, m, healthy, in.list(RepairAdminCodecs::getShard),
-                        in.optional(AdminCodecs::getCursor)));
+                        in.optional(AdminFields::getCursor)));
             }
             default -> Optional.empty();
         };
