@@ -33,7 +33,7 @@ class RottenIndexTest extends OsdNodeFixture {
     }
 
     @Test
-    @DisplayName("D20: rot in the index that a read meets fails the disk, and it returns by itself with all of its shards")
+    @DisplayName("D20, R43: rot in the index that a read meets fails the disk, and it returns by itself with all of its shards")
     void metByARead() throws Exception {
         try (OsdNode node = start(disk("a"), disk("b"))) {
             assertThat(read(node, first, Shards.id(0))).isInstanceOf(OsdResponse.Refused.class);

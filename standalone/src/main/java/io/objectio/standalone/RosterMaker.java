@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.Incarnation;
@@ -207,7 +208,8 @@ final class RosterMaker {
 
     private static List<String> entries(Path path) throws StartRefused {
         try (Stream<Path> entries = Files.list(path)) {
-            return entries.map(entry -> entry.getFileName().toString()).filter(name -> !name.equals("lost+found")).sorted().toList();
+            return entries.map(entry -> entry.getFileName().toString()).filter(name -> !name.equals(FileLookup.LOST_AND_FOUND)).sorted()
+                    .toList();
         } catch (IOException e) {
             throw new StartRefused(ExitCode.FAILED, path + " cannot be read: " + FileErrors.reason(e), e);
         }

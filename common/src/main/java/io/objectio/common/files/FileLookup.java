@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * still there. Here that is an IOException. Links are followed. Any thread.
  */
 public final class FileLookup {
+    /** What mkfs leaves at the top of an ext4, for root alone: a folder with nothing else is empty. */
+    public static final String LOST_AND_FOUND = "lost+found";
+
     private FileLookup() {}
 
     public static boolean exists(Path path) throws IOException { return attributes(path).isPresent(); }

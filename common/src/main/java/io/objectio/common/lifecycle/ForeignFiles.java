@@ -49,7 +49,7 @@ public final class ForeignFiles {
                             + ": chown -R " + user + ": " + folder, refused);
                 }
                 if (file.equals(folder) || Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-                    FileLookup.list(file).stream().filter(inner -> !inner.endsWith("lost+found")).forEach(left::add);
+                    FileLookup.list(file).stream().filter(inner -> !inner.endsWith(FileLookup.LOST_AND_FOUND)).forEach(left::add);
                 }
             } catch (IOException e) {
                 log.debug("its owner is not known file={}", file, e);

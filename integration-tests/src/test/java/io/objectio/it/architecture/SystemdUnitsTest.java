@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shipped units, by systemd's own judgement where it is installed. S32, S46, S54. */
+/** The shipped units, by systemd's own judgement where it is installed. S32, S46, S54, R57. */
 class SystemdUnitsTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final double MAX_EXPOSURE = 2.5;

@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** R3, R4, R15, R32, D3: SIGKILL at any moment keeps every acknowledged object, whole and listed; torn logs do not stop the start. */
+/** R3, R4, R15, R32, S34, D3: SIGKILL at any moment keeps every acknowledged object, whole and listed; torn logs do not stop the start. */
 @Order(1)
 class KilledInTheMiddleOfWritesIT {
     private static final int ROUNDS = Integer.getInteger("objectio.kills", 3);

@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
@@ -90,10 +91,7 @@ final class MemberFolder implements AutoCloseable {
         return staysInPlace(name) || name.endsWith(".new") || name.startsWith(FORMER);
     }
 
-    /** The second is root's, where the folder is an ext4 of its own. */
-    private static boolean staysInPlace(String name) {
-        return name.equals("lock") || name.equals("lost+found");
-    }
+    private static boolean staysInPlace(String name) { return name.equals("lock") || name.equals(FileLookup.LOST_AND_FOUND); }
 
     private static StartRefused locked(Path root) {
         return new StartRefused(ExitCode.REFUSED, "The metadata folder " + root + " is in use by another process. Stop that one first.");

@@ -1,5 +1,6 @@
 package io.objectio.osd.disk;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
@@ -22,7 +23,8 @@ public final class DiskAdmission {
     /** All that a disk of ours has in its directory; the superblocks come first. Only earlier builds wrote compare.note. */
     private static final List<String> FILES = List.of(SuperblockStore.FILE_A, SuperblockStore.FILE_B, SuperblockStore.FILE_NEW,
             DiskProbe.FILE, "scrub.note", "scrub.note.new", "close.note", "close.note.new", "compare.note", "compare.note.new");
-    private static final List<String> DIRECTORIES = List.of("index", "large", "log", "quarantine", "lost+found", DiskLayout.METADATA);
+    private static final List<String> DIRECTORIES = List.of("index", "large", "log", "quarantine", FileLookup.LOST_AND_FOUND,
+            DiskLayout.METADATA);
     private static final List<String> OF_EVERY_DISK = List.of("index", "large", "log", "quarantine");
 
     private final DiskIo io;

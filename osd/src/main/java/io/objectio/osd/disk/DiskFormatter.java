@@ -1,5 +1,6 @@
 package io.objectio.osd.disk;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.DiskId;
@@ -65,7 +66,8 @@ public final class DiskFormatter {
         if (io.identify(root).isEmpty()) {
             return;
         }
-        List<String> names = io.list(root).stream().filter(name -> !name.equals("lost+found") && !kept.contains(name)).toList();
+        List<String> names = io.list(root).stream().filter(name -> !name.equals(FileLookup.LOST_AND_FOUND) && !kept.contains(name))
+                .toList();
         if (names.contains(SuperblockStore.FILE_A) || names.contains(SuperblockStore.FILE_B)) {
             throw new DiskRefused(Reason.ALREADY_FORMATTED, root + " is a disk already; it is opened, not formatted");
         }
