@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import org.junit.jupiter.api.parallel.Isolated;
 import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What people do to the files of a member that runs. */
+@Isolated("a fault in a thread of Ratis goes to all members of that name in the process")
 class LogMovedAwayTest {
     @TempDir
     Path directory;

@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody copies the folder of a member that is alone, the member acknowledges more, and then the original is removed. */
 class SalvageTest {
+    /** Its own: a fault in a thread of Ratis goes to all members of that name in the process. */
+    private static final String NAME = "salvaged";
+
     @TempDir
     Path directory;
     private final List<String> acknowledged = new ArrayList<>();
@@ -33,7 +37,7 @@ class SalvageTest {
 
     @BeforeEach
     void start() throws Exception {
-        member = Members.startAlone(folder());
+        member = startMember();
         member.awaitReady();
         put("first");
         member.raft().checkpoint().get(20, TimeUnit.SECONDS);
@@ -43,7 +47,12 @@ class SalvageTest {
     @AfterEach
     void stop() throws IOException { member.close(); }
 
-    private Path folder() { return directory.resolve("meta1"); }
+    private Path folder() { return directory.resolve(NAME); }
+
+    private Members.Member startMember() throws Exception {
+        RaftMemberConfig.Peer self = Members.peer(NAME);
+        return Members.start(Members.config(directory, self, new Begin.AsGroup(List.of(self), Optional.empty()), RaftTimeouts.DEFAULT));
+    }
 
     private void put(String command) throws Exception {
         member.putNow(command);
@@ -100,7 +109,7 @@ class SalvageTest {
         }
         member.close();
 
-        assertHasAll(Members.startAlone(folder()));
+        assertHasAll(startMember());
     }
 
     @Test
@@ -112,7 +121,7 @@ class SalvageTest {
         failAtAWrite();
         member.close();
 
-        assertHasAll(Members.startAlone(folder()));
+        assertHasAll(startMember());
     }
 
     @Test
@@ -124,7 +133,7 @@ class SalvageTest {
         failAtAWrite();
         member.close();
 
-        assertThatThrownBy(() -> Members.startAlone(folder())).isInstanceOf(StartRefused.class).hasMessageContaining("follows it");
+        assertThatThrownBy(this::startMember).isInstanceOf(StartRefused.class).hasMessageContaining("follows it");
     }
 
     @ParameterizedTest
@@ -141,8 +150,8 @@ class SalvageTest {
 
         assertThat(FolderCopy.find(copy).orElseThrow().last()).as("so a folder that has less is refused").isGreaterThanOrEqualTo(last);
         Path restored = Files.createDirectory(directory.resolve("restored"));
-        FolderCopy.restore(copy, restored.resolve("meta1"));
-        assertHasAll(Members.start(Members.config(restored, Members.peer("meta1"), new Begin.AsSurvivor(true), RaftTimeouts.DEFAULT)));
+        FolderCopy.restore(copy, restored.resolve(NAME));
+        assertHasAll(Members.start(Members.config(restored, Members.peer(NAME), new Begin.AsSurvivor(true), RaftTimeouts.DEFAULT)));
     }
 
     @Test
