@@ -1,8 +1,5 @@
 package io.objectio.osd;
 
-import io.objectio.osd.disk.DiskLayout;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskRow;
@@ -14,6 +11,7 @@ import io.objectio.common.id.OsdId;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import io.objectio.osd.disk.DiskFormatter;
+import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.report.FakeMeta;
 import io.objectio.osd.store.Shards;
@@ -22,6 +20,8 @@ import io.objectio.protocol.osd.OsdRequest.DiskFault;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Reason;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

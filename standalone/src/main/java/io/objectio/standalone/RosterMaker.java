@@ -1,7 +1,7 @@
 package io.objectio.standalone;
 
-import io.objectio.common.files.FileLookup;
 import io.objectio.common.files.FileErrors;
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.NodeId;

@@ -1,6 +1,5 @@
 package io.objectio.it.convergence;
 
-import io.objectio.common.id.ShardId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
@@ -8,6 +7,7 @@ import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.ShardId;
 import io.objectio.common.placement.TargetPlanner;
 import io.objectio.meta.state.Counts;
 import java.util.Arrays;

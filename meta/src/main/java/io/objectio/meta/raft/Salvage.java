@@ -1,11 +1,6 @@
 package io.objectio.meta.raft;
 
-import org.apache.ratis.util.function.CheckedSupplier;
 import java.io.Closeable;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.NavigableMap;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -13,7 +8,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,7 @@
 package io.objectio.osd.disk;
 
-import io.objectio.common.files.FileLookup;
 import io.objectio.common.buffer.Bytes;
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;

@@ -1,10 +1,9 @@
 package io.objectio.osd.report;
 
-import java.util.stream.Collectors;
-import io.objectio.osd.segment.LogDamage;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Scheduler;
+import io.objectio.osd.segment.LogDamage;
 import io.objectio.osd.service.Disks;
 import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.ShardEntry;
@@ -24,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

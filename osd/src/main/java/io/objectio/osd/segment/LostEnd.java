@@ -1,7 +1,7 @@
 package io.objectio.osd.segment;
 
-import io.objectio.osd.index.ReplayPosition;
 import io.objectio.osd.disk.DiskIoException;
+import io.objectio.osd.index.ReplayPosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.objectio.osd.segment;
 
-import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.DiskId;

@@ -1,11 +1,11 @@
 package io.objectio.protocol.wire;
 
-import io.objectio.protocol.admin.AdminRequest.CancelRepair;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import io.objectio.protocol.admin.AdminRequest;
+import io.objectio.protocol.admin.AdminRequest.CancelRepair;
 import io.objectio.protocol.admin.AdminRequest.GetRepairStatus;
 import io.objectio.protocol.admin.AdminRequest.ListLostObjects;
 import io.objectio.protocol.admin.AdminRequest.ListRepairs;

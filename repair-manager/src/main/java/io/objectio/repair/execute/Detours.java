@@ -1,7 +1,7 @@
 package io.objectio.repair.execute;
 
-import io.objectio.common.id.CodingScheme;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.id.CodingScheme;
 import io.objectio.common.time.Ticker;
 import io.objectio.protocol.osd.RebuildBlob.Place;
 import io.objectio.repair.plan.BlobPlan;

@@ -1,20 +1,20 @@
 package io.objectio.repair.execute;
 
-import org.junit.jupiter.api.DisplayName;
-import io.objectio.repair.execute.Rebuilding.Made;
-import io.objectio.common.id.ShardId;
-import io.objectio.protocol.meta.Finding;
-import java.util.stream.Stream;
-import java.util.List;
-import io.objectio.repair.plan.Outcome;
 import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.id.ShardId;
+import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.osd.RebuildBlob.Place;
+import io.objectio.repair.execute.Rebuilding.Made;
 import io.objectio.repair.plan.BlobPlan;
+import io.objectio.repair.plan.Outcome;
 import io.objectio.repair.plan.RepairPlanner;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class DetoursTest {
