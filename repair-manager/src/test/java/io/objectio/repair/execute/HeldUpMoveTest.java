@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("R22, R23: what cannot be made in a move stops nothing that can")
 @Timeout(20)
@@ -151,13 +150,13 @@ class HeldUpMoveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @CsvSource({"osd3, false", "osd3, true", "worker, false", "worker, true"})
     @DisplayName("R25: behind a cut link, a blob that is past repair does not hold up its group")
-    void aDetourIsFoundBehindABlobThatCannotBeMade(boolean knownToTheRows) throws Exception {
+    void aDetourIsFoundBehindABlobThatCannotBeMade(String otherEnd, boolean knownToTheRows) throws Exception {
         cluster.blobBytes = 1 << 30;
         cluster.lose(3, 7);
         cluster.states.putAll(Map.of(1, DiskState.FULL, 4, DiskState.AWAY));
-        cluster.cut.addAll(List.of("osd4", "osd3"));
+        cluster.cut.addAll(List.of("osd4", otherEnd));
         neverWritten(1);
         if (!knownToTheRows) {
             cluster.blobs.get(blob(1)).clear();
@@ -190,20 +189,6 @@ class HeldUpMoveTest {
         IntStream.rangeClosed(1, BLOBS).forEach(counter -> cluster.spoil(counter, 3));
         cluster.cut.addAll(List.of("osd1", "osd3"));
         cluster.on(disk(1)).remove(new ShardId(PG, blob(1), 0));
-
-        move();
-
-        assertThat(cluster.lacking()).filteredOn(shard -> shard.index() == 2).containsExactly(new ShardId(PG, blob(1), 2));
-    }
-
-    @Test
-    @DisplayName("R25: nor does one that is known to be past repair, where the worker does not reach the target")
-    void theCursorPassesALostBlobWhoseTargetIsOutOfReach() throws Exception {
-        cluster.blobBytes = 1 << 30;
-        cluster.lose(3, 7);
-        cluster.states.putAll(Map.of(1, DiskState.FULL, 4, DiskState.AWAY));
-        cluster.cut.addAll(List.of("osd4", "worker"));
-        neverWritten(1);
 
         move();
 
