@@ -195,7 +195,7 @@ public final class FolderCopy {
     /** Appends what the copy lacks of the whole entries, without the zeros that the member has written in advance, and renames it as the member did. */
     private LogPosition copySegment(LogFolder.Segment segment, Path target) throws IOException {
         Path closed = target.resolve(segment.file().getFileName());
-        Path open = target.resolve("log_inprogress_" + segment.start());
+        Path open = LogFolder.open(target, segment.start());
         Written known = written.getOrDefault(segment.start(), Written.NOTHING);
         if (segment.end().filter(end -> end == known.last().index()).isPresent() && Files.exists(closed)) {
             return known.last();

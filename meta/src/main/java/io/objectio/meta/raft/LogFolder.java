@@ -35,7 +35,7 @@ final class LogFolder {
     private static final Logger log = LoggerFactory.getLogger(LogFolder.class);
     private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
     private static final String VOTE = "raft-meta";
-    private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
+    static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
 
     /** A segment by its name; one without an end is open. */
     record Segment(Path file, long start, Optional<Long> end) {}
@@ -166,6 +166,11 @@ final class LogFolder {
         }
         segments.sort(Comparator.comparingLong(Segment::start).thenComparing(segment -> segment.end().isEmpty()));
         return segments;
+    }
+
+    /** The file of the segment that begins with that index, as long as it is appended to. */
+    static Path open(Path current, long start) {
+        return current.resolve("log_inprogress_" + start);
     }
 
     private void checkOrder(Segment segment, SegmentScan scan, LogPosition before) throws StartRefused {

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,6 @@ import org.slf4j.LoggerFactory;
  */
 final class OpenSegment {
     private static final Logger log = LoggerFactory.getLogger(OpenSegment.class);
-    private static final Pattern NAME = Pattern.compile("log_inprogress_(\\d+)");
     private static final Field WORKER = field(SegmentedRaftLog.class, "fileLogWorker");
     private static final Field STREAM = field(WORKER.getType(), "out");
 
@@ -88,7 +86,7 @@ final class OpenSegment {
             return;
         }
         long start = startOf(stream);
-        Path file = group.resolve("current").resolve("log_inprogress_" + start);
+        Path file = LogFolder.open(group.resolve("current"), start);
         BasicFileAttributes now = attributes(file);
         if (alone.getAsBoolean()) {
             salvage.hold(file, start);
@@ -118,7 +116,7 @@ final class OpenSegment {
     }
 
     private static long startOf(Object stream) {
-        Matcher name = NAME.matcher(stream.toString());
+        Matcher name = LogFolder.OPEN.matcher(stream.toString());
         if (!name.find()) {
             throw new IllegalStateException("this Ratis does not name the file of " + stream);
         }

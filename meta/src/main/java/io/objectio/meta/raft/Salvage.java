@@ -140,7 +140,7 @@ final class Salvage implements Closeable {
     private static void complete(Path current, long start, byte[] bytes, boolean full) throws IOException {
         Optional<Path> there = LogFolder.segments(current).stream().filter(segment -> segment.start() == start)
                 .map(LogFolder.Segment::file).findFirst();
-        Path file = there.orElse(current.resolve("log_inprogress_" + start));
+        Path file = there.orElse(LogFolder.open(current, start));
         int good = SegmentScan.goodBytes(file, bytes, bytes.length);
         if (there.isEmpty() || SegmentScan.read(file).goodBytes() < good) {
             StableFiles.replace(file, Arrays.copyOf(bytes, good));
