@@ -149,7 +149,15 @@ public final class FolderCopy {
         return last;
     }
 
-    static LatestLink link(Path copy) throws IOException { return new LatestLink(copy.resolve(RAFT), Path.of("..", IDENTITY.getFirst())); }
+    /** On stable storage: a start goes by the link when it asks whether a copy has more than the member. */
+    static void showEnd(Path copy) throws IOException {
+        link(copy).show(logOf(copy).last());
+        StableFiles.syncDirectory(copy.resolve(RAFT));
+    }
+
+    private static LatestLink link(Path copy) throws IOException {
+        return new LatestLink(copy.resolve(RAFT), Path.of("..", IDENTITY.getFirst()));
+    }
 
     /** A backup that was put back while the member ran: the next start has to find that the copies have more. */
     private void refuseOlder() throws IOException {

@@ -122,13 +122,16 @@ final class Salvage implements Closeable {
             // A gap in the member's own log refuses its next start, as it should. In a copy it would only spoil that.
             if (FolderCopy.identity(folder).filter(self::equals).isEmpty()
                     || (!own && LogFolder.segments(current).stream().allMatch(there -> there.start() < segments.firstKey()))) {
+                log.warn(
+                        "the end of the metadata log is not saved here: what this folder has, or had when it was copied, may lack acknowledged writes folder={}",
+                        folder);
                 return;
             }
             for (Map.Entry<Long, byte[]> segment : segments.entrySet()) {
                 complete(current, segment.getKey(), segment.getValue(), segment.getKey() < segments.lastKey());
             }
             if (!own) {
-                FolderCopy.link(folder).show(FolderCopy.logOf(folder).last());
+                FolderCopy.showEnd(folder);
             }
             log.warn("the end of the metadata log is saved folder={}", folder);
         } catch (IOException e) {
