@@ -9,6 +9,7 @@ import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.ForeignFiles;
+import io.objectio.common.lifecycle.Halt;
 import io.objectio.common.lifecycle.HaltingFaultHandler;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.RandomSource;
@@ -170,7 +171,7 @@ public final class MetaMain {
         if (meta.isRemoved()) {
             log.error(
                     "this node was taken out of the metadata group and ends; to have it back, start it with --join HOST:PORT of a member");
-            Runtime.getRuntime().halt(ExitCode.REFUSED.code());
+            Halt.now(ExitCode.REFUSED);
         }
     }
 
@@ -179,7 +180,7 @@ public final class MetaMain {
             joining.laterGroup(generation).ifPresent(address -> {
                 log.error("{}", leftBehind(config.node(), address).getMessage());
                 // With an address to join, the next start does what has to be done, and a supervisor may try it.
-                Runtime.getRuntime().halt((config.join().isEmpty() ? ExitCode.REFUSED : ExitCode.FAILED).code());
+                Halt.now(config.join().isEmpty() ? ExitCode.REFUSED : ExitCode.FAILED);
             });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -50,7 +50,7 @@ public final class DaemonProcess {
             }
             if (end.thread().equals(main.getName())) {
                 // It was called on the thread that would have to close: nothing can be closed any more.
-                Runtime.getRuntime().halt(end.code().code());
+                Halt.now(end.code());
             }
             stopAsked.complete(end);
             awaitQuietly(never);

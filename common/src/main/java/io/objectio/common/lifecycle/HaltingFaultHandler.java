@@ -10,6 +10,6 @@ public final class HaltingFaultHandler implements FaultHandler {
     @Override
     public void fault(String what, Throwable cause) {
         log.error("halting cause={}", what, cause);
-        Runtime.getRuntime().halt(ExitCode.FAILED.code());
+        Halt.now(ExitCode.FAILED);
     }
 }

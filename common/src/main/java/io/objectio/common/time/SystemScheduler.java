@@ -1,5 +1,7 @@
 package io.objectio.common.time;
 
+import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.lifecycle.Halt;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,7 +21,7 @@ public final class SystemScheduler implements Scheduler {
     private final ScheduledExecutorService executor;
     private final Runnable halt;
 
-    public SystemScheduler(String name) { this(name, () -> Runtime.getRuntime().halt(1)); }
+    public SystemScheduler(String name) { this(name, () -> Halt.now(ExitCode.FAILED)); }
 
     SystemScheduler(String name, Runnable halt) {
         this.halt = halt;
