@@ -180,6 +180,19 @@ class LargeAnswersTest {
     }
 
     @Test
+    void aClientThatHasClosedItsSideGetsAllAtItsOwnPace() throws Exception {
+        try (Socket socket = connect()) {
+            DataInputStream in = ask(socket);
+            socket.shutdownOutput();
+            for (long at = 0; at < LENGTH; at += LENGTH / 4) {
+                awaitFullSocket();
+                read(in, at, at + LENGTH / 4);
+            }
+            assertThat(in.read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
     void whoIsCutOffWhileBytesWaitGetsNoneOfThoseThatCameAfterThem() throws Exception {
         try (Socket socket = connect()) {
             DataInputStream in = ask(socket);
