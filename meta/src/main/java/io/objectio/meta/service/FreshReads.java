@@ -3,6 +3,7 @@ package io.objectio.meta.service;
 import io.objectio.common.lifecycle.FaultHandler;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.meta.store.StoreFailure;
+import io.objectio.protocol.meta.MetaResponse;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -57,6 +58,11 @@ final class FreshReads implements AutoCloseable {
             });
         }
         return result;
+    }
+
+    /** As {@link #view}, for a request that changes nothing: a failure is its answer. */
+    CompletableFuture<MetaResponse> answer(Function<MetaReader, MetaResponse> function) {
+        return view(function).exceptionally(failure -> MetaLog.failure(failure, false));
     }
 
     private <T> void onThread(Function<MetaReader, T> function, CompletableFuture<T> result) {

@@ -4,7 +4,6 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.DiskId;
-import io.objectio.common.id.Epoch;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.lifecycle.FaultHandler;
 import io.objectio.common.lifecycle.LowPriority;
@@ -16,7 +15,6 @@ import io.objectio.meta.command.Command;
 import io.objectio.meta.raft.RaftMember;
 import io.objectio.meta.state.Counts;
 import io.objectio.meta.state.MetaReader;
-import io.objectio.meta.store.StoreFailure;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.DiskReport;
@@ -35,14 +33,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers what gateways, OSDs, repair managers and the CLI ask of meta. Only the leader answers {@link MetaRequest}s; every node takes
@@ -52,8 +44,6 @@ import org.slf4j.LoggerFactory;
  * that it is ready, so a look-up goes straight to the store.
  */
 public final class MetaService implements RpcHandler, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(MetaService.class);
-    private static final int MAX_WAIT_MILLIS = 60_000;
     /** Each with what is live in it. */
     private static final int MAX_SPARSE = 100;
     /** A disk that is away is waited for so long where its group can lose two more: a restart or a re-plugged cable costs no rebuild. */
@@ -63,30 +53,21 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private final MetaLog metaLog;
     private final Scheduler scheduler;
     private final Ticker ticker;
-    private final FaultHandler faults;
     private final StateCache cache = new StateCache();
     private final Heartbeats heartbeats;
     private final Leases leases;
-    private final LeaderWork leaderWork;
     private final AdminService admin;
     private final GroupAdmin group;
-    private final ChangeWaiters<Long> mapWaiters;
-    private final ChangeWaiters<Long> accountWaiters;
+    private final LongPolls polls;
+    private final LeaderRounds rounds;
     private final RepairDesk desk;
-    private final OrphanSweep orphans;
     private final RemovedDisks removed;
     private final FreshReads reads;
     /** For the pages of repair and removal, which take milliseconds each: they take neither a thread nor a processor from a client's look-up. */
     private final FreshReads walks;
     /** One thread: who waits for the desk's lock must not keep those of clients' look-ups. */
     private final FreshReads atDesk;
-    private final ExecutorService work;
-    private final RoundRest rest;
-    private final AtomicBoolean lookPending = new AtomicBoolean();
-    private final AtomicBoolean workPending = new AtomicBoolean();
-    private final CompletableFuture<Void> initialised = new CompletableFuture<>();
     private volatile List<Scheduler.Cancellable> timers = List.of();
-    private volatile boolean closed;
 
     /** What the service needs from the process around it. diskNeeded: why that process cannot do without a disk that has no shards; must not wait. */
     public record Surroundings(Rpc rpc, Clock clock, Ticker ticker, Scheduler scheduler, RandomSource random, FaultHandler faults,
@@ -104,23 +85,21 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.metaLog = new MetaLog(member, replica, around.clock(), around.ticker(), around.rpc());
         this.scheduler = around.scheduler();
         this.ticker = around.ticker();
-        this.faults = around.faults();
+        FaultHandler faults = around.faults();
         this.heartbeats = new Heartbeats(config.heartbeatTimeout());
         this.leases = new Leases(config.lease());
-        this.leaderWork = new LeaderWork(metaLog, cache, heartbeats, leases, new CapacityPlanning(heartbeats, around.ticker()),
+        var leaderWork = new LeaderWork(metaLog, cache, heartbeats, leases, new CapacityPlanning(heartbeats, around.ticker()),
                 new MovePlanning(config.repairAfter(), config.heartbeatTimeout(), LONG_REPAIR_AFTER, heartbeats::compared),
                 new RemovalWork(config.removal()), firstStart, ticker);
-        this.rest = new RoundRest(config);
-        this.mapWaiters = new ChangeWaiters<>(scheduler, config.maxWaiting());
-        this.accountWaiters = new ChangeWaiters<>(scheduler, config.maxWaiting());
         this.desk = new RepairDesk(() -> metaLog.member().status().term(), () -> metaLog.member().status().ready(), metaLog::submit,
                 Thread::startVirtualThread, cache, ticker);
         this.reads = new FreshReads(metaLog, config.readThreads(), Thread.ofPlatform().name("meta-read-", 0).daemon().factory(), faults);
         this.walks = new FreshReads(metaLog, config.readThreads(), LowPriority.threads("meta-walk-"), faults);
         this.atDesk = new FreshReads(metaLog, 1, Thread.ofPlatform().name("meta-desk").daemon().factory(), faults);
-        this.work = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("meta-leader-work").daemon().factory());
-        this.orphans = new OrphanSweep(config.removal().orphansEvery(), door(), around.rpc(), desk::repairing, heartbeats::compared,
+        this.polls = new LongPolls(metaLog, cache, reads, scheduler, config.maxWaiting());
+        var orphans = new OrphanSweep(config.removal().orphansEvery(), door(), around.rpc(), desk::repairing, heartbeats::compared,
                 pass -> Thread.ofVirtual().name("meta-orphans").start(pass), around.random());
+        this.rounds = new LeaderRounds(config, metaLog, cache, leaderWork, desk, orphans, around);
         this.removed = new RemovedDisks(reads, around.rpc(), around.ticker());
         replica.onApplied(this::stateChanged);
         this.group = new GroupAdmin(metaLog, config.faultSwitches(), around);
@@ -145,13 +124,10 @@ public final class MetaService implements RpcHandler, AutoCloseable {
 
     /** Begins the leader's rounds; the member runs already. */
     public void start() {
-        timers = List.of(scheduler.repeat(config.tick(), () -> {
-            if (!rest.rests(ticker.nanos())) {
-                startRound();
-            }
-        }), scheduler.repeat(MemberWatch.PERIOD, this::askMembers), scheduler.repeat(MetaRequest.Notice.EVERY, admin::tellOfSpace));
+        timers = List.of(scheduler.repeat(config.tick(), rounds::tick), scheduler.repeat(MemberWatch.PERIOD, this::askMembers),
+                scheduler.repeat(MetaRequest.Notice.EVERY, admin::tellOfSpace));
         askMembers();
-        startRound();
+        rounds.soon();
         stateChanged();
     }
 
@@ -159,7 +135,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
 
     /** Ends when the state holds a cluster, which the first leader puts there. */
     public CompletableFuture<Void> whenInitialised() {
-        return initialised;
+        return rounds.whenInitialised();
     }
 
     /** What is whole and what is not, of the state as it is applied here. */
@@ -248,30 +224,22 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         return switch (request) {
             case MetaRequest.Submit submit when submit.mutation() instanceof Mutation.RegisterOsd osd -> register(submit, osd);
             case MetaRequest.Submit submit -> submit(submit);
-            case MetaRequest.RenewSession(var session) -> read(reader -> renew(reader, session));
+            case MetaRequest.RenewSession(var session) -> reads.answer(reader -> renew(reader, session));
             case MetaRequest.Heartbeat heartbeat -> heartbeat(heartbeat);
-            case MetaRequest.Notice notice -> read(_ -> admin.notices().take(peer.role(), peer.name(), notice));
-            case MetaRequest.GetMap(var known, var waitMillis) -> held(known.map(epoch -> epoch.value()), waitMillis, mapWaiters,
-                    reader -> mapUnless(known, reader), reader -> reader.mapEpoch().value());
-            case MetaRequest.GetAccounts(var known, var waitMillis) -> held(Optional.of(known), waitMillis, accountWaiters, cache::accounts,
-                    MetaReader::accountsVersion);
+            case MetaRequest.Notice notice -> reads.answer(_ -> admin.notices().take(peer.role(), peer.name(), notice));
+            case MetaRequest.GetMap(var known, var waitMillis) -> polls.map(known, waitMillis);
+            case MetaRequest.GetAccounts(var known, var waitMillis) -> polls.accounts(known, waitMillis);
             case MetaRequest.GetBucket _,MetaRequest.ListBuckets _,MetaRequest.Lookup _,MetaRequest.GetExtents _,MetaRequest.GetParts _,MetaRequest.ListObjects _,MetaRequest.GetUpload _,MetaRequest.ListParts _,MetaRequest.ListUploads _ ->
-                read(reader -> reader.answer(request));
+                reads.answer(reader -> reader.answer(request));
             case MetaRequest.CompareInventory _,MetaRequest.ListRepairBlobs _,MetaRequest.GetRepairBlobs _,MetaRequest.GetCondemned _ ->
-                read(walks, reader -> reader.answer(request));
+                walks.answer(reader -> reader.answer(request));
             case MetaRequest.ListSparse(var skip, var limit) ->
-                read(reader -> admin.removal().sparse(reader, skip, Math.clamp(limit, 1, MAX_SPARSE)));
+                reads.answer(reader -> admin.removal().sparse(reader, skip, Math.clamp(limit, 1, MAX_SPARSE)));
             case MetaRequest.OfGroup asked -> group.answer(asked);
-            case MetaRequest.LeaseRepair lease -> read(atDesk, reader -> desk.lease(reader, lease));
+            case MetaRequest.LeaseRepair lease -> atDesk.answer(reader -> desk.lease(reader, lease));
             case MetaRequest.ReportFindings(var findings) ->
-                read(atDesk, reader -> new MetaResponse.FindingsTaken(desk.findings(cache.map(reader), findings)));
+                atDesk.answer(reader -> new MetaResponse.FindingsTaken(desk.findings(cache.map(reader), findings)));
         };
-    }
-
-    private MetaResponse mapUnless(Optional<Epoch> known, MetaReader reader) {
-        return known.filter(reader.mapEpoch()::equals).isPresent()
-                ? new MetaResponse.MapUnchanged()
-                : new MetaResponse.MapIs(cache.map(reader));
     }
 
     private CompletionStage<MetaResponse> register(MetaRequest.Submit submit, Mutation.RegisterOsd osd) {
@@ -294,7 +262,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                 heartbeats.heard(osd.osd(), osd.disks(), ticker.nanos());
                 removed.registered(osd);
                 admin.notices().registered(osd.osd());
-                startRound();
+                rounds.soon();
             }
             return new MetaResponse.Submitted(answer);
         });
@@ -309,7 +277,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     }
 
     private CompletionStage<MetaResponse> heartbeat(MetaRequest.Heartbeat heartbeat) {
-        return read(reader -> {
+        return reads.answer(reader -> {
             var map = cache.map(reader);
             var row = map.osd(heartbeat.osd());
             List<DiskReport> gone = heartbeat.disks().stream().filter(report -> map.disk(report.disk()).isEmpty() && reader.removed(report))
@@ -323,110 +291,25 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                                     && !report.wasResized(disk.capacityBytes()))
                             .isPresent() || reader.removed(report));
             if (first || row.filter(osd -> osd.state() == OsdState.DOWN).isPresent()) {
-                startRound();
+                rounds.soon();
             }
             List<DiskId> disks = heartbeat.disks().stream().map(report -> report.disk()).toList();
             return new MetaResponse.HeartbeatSeen(known, reader.mapEpoch(), reader.condemnedDisks(disks), heartbeats.pace(ticker.nanos()));
         });
     }
 
-    /** Answers at once if the version is another than the known one, else when it changes or the time is over. */
-    private CompletionStage<MetaResponse> held(Optional<Long> known, int waitMillis, ChangeWaiters<Long> waiters,
-            Function<MetaReader, MetaResponse> answer, Function<MetaReader, Long> version) {
-        if (known.isEmpty() || waitMillis <= 0) {
-            return read(answer);
-        }
-        return reads.view(version).thenCompose(now -> {
-            if (!now.equals(known.get())) {
-                return reads.view(answer);
-            }
-            CompletableFuture<Void> wake = waiters.await(now, Duration.ofMillis(Math.min(waitMillis, MAX_WAIT_MILLIS)));
-            // A change between the look and the registration is noticed by looking again.
-            stateChanged();
-            return wake.thenCompose(_ -> reads.view(answer));
-        }).exceptionally(failure -> MetaLog.failure(failure, false));
-    }
-
-    private CompletionStage<MetaResponse> read(Function<MetaReader, MetaResponse> answer) { return read(reads, answer); }
-
-    private static CompletionStage<MetaResponse> read(FreshReads threads, Function<MetaReader, MetaResponse> answer) {
-        return threads.view(answer).exceptionally(failure -> MetaLog.failure(failure, false));
-    }
-
-    // ---- in the background
-
-    /** Something was applied: whoever waits is woken if it was what they wait for. Called by the applier, hands over. */
-    void stateChanged() {
-        rest.stateChanged();
-        if (!closed && lookPending.compareAndSet(false, true) && !reads.run(this::look)) {
-            lookPending.set(false);
-        }
-    }
-
-    private void look() {
-        lookPending.set(false);
-        try (MetaReader reader = metaLog.read()) {
-            long accounts = cache.accounts(reader).version();
-            mapWaiters.changed(reader.mapEpoch().value());
-            accountWaiters.changed(accounts);
-        }
-    }
-
-    private void startRound() {
-        if (!closed && workPending.compareAndSet(false, true)) {
-            work.execute(this::round);
-        }
-    }
-
-    private void round() {
-        workPending.set(false);
-        if (closed || metaLog.member().installs()) {
-            return;
-        }
-        rest.begins();
-        try {
-            if (leaderWork.round() && !initialised.isDone()) {
-                initialised.complete(null);
-            }
-            rest.ended(leaderWork.idle(), ticker.nanos());
-            desk.reign();
-            boolean leads = metaLog.member().status().ready();
-            try (MetaReader reader = metaLog.read()) {
-                if (reader.initialised()) {
-                    desk.expire(reader);
-                    if (leads) {
-                        desk.keepFindings(reader);
-                    }
-                    orphans.tick(!closed && leads, cache.map(reader), ticker.nanos());
-                }
-            }
-        } catch (StoreFailure e) {
-            if (!closed) {
-                faults.fault("the metadata store failed under a read", e);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            log.error("a round of the leader's work failed, the next one tries again", e);
-        }
+    private void stateChanged() {
+        rounds.stateChanged();
+        polls.stateChanged();
     }
 
     /** Stops the rounds and answers whoever waits. The member is closed after this. */
     @Override
     public void close() {
-        closed = true;
         timers.forEach(Scheduler.Cancellable::cancel);
-        mapWaiters.all();
-        accountWaiters.all();
-        work.shutdownNow();
+        polls.close();
         admin.close();
-        try {
-            if (!work.awaitTermination(5, TimeUnit.SECONDS)) {
-                log.warn("the leader's work did not end in time");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        rounds.close();
         reads.close();
         walks.close();
         atDesk.close();
