@@ -1,23 +1,28 @@
 package io.objectio.standalone.dev;
 
+import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What stands before the gateways of a cluster: passes each connection on to the next one that takes it, and ends it when that one does. Knows
  * nothing of HTTP and repeats nothing. Threads: two for each connection.
  */
 public final class Balancer implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Balancer.class);
     private static final int CONNECT_MILLIS = 1000;
 
     private final ServerSocket listener;
@@ -47,7 +52,7 @@ public final class Balancer implements AutoCloseable {
                 Thread.ofVirtual().start(() -> serve(client));
             } catch (IOException e) {
                 if (!listener.isClosed()) {
-                    throw new java.io.UncheckedIOException("the balancer cannot accept", e);
+                    throw new UncheckedIOException("the balancer cannot accept", e);
                 }
             }
         }
@@ -58,41 +63,34 @@ public final class Balancer implements AutoCloseable {
         try (client) {
             for (int tries = 0; tries < gateways.size(); tries++) {
                 URI gateway = gateways.get(Math.floorMod(next.getAndIncrement(), gateways.size()));
-                try (Socket server = new Socket()) {
+                Socket server = new Socket();
+                open.add(server);
+                try (server) {
                     server.connect(new InetSocketAddress(gateway.getHost(), gateway.getPort()), CONNECT_MILLIS);
-                    open.add(server);
-                    Thread back = Thread.ofVirtual().start(() -> copy(server, client));
-                    copy(client, server);
-                    back.join();
-                    open.remove(server);
+                    Thread.ofVirtual().start(() -> passRequests(client, server));
+                    server.getInputStream().transferTo(client.getOutputStream());
                     return;
-                } catch (java.net.ConnectException | java.net.SocketTimeoutException e) {
+                } catch (ConnectException | SocketTimeoutException e) {
                     // This one is gone: the next.
                     refused.incrementAndGet();
+                } finally {
+                    open.remove(server);
                 }
             }
         } catch (IOException e) {
             // Whoever was connected sees its connection end, which is all that a balancer says.
-            open.remove(client);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            log.debug("a connection through the balancer broke", e);
         } finally {
             open.remove(client);
         }
     }
 
-    /** Until either side ends; then both do. */
-    private static void copy(Socket from, Socket to) {
-        try (from; to) {
-            InputStream in = from.getInputStream();
-            OutputStream out = to.getOutputStream();
-            byte[] buffer = new byte[16 << 10];
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                out.write(buffer, 0, count);
-            }
+    /** However the client's side ends, the gateway is told that no more comes, and may still answer. */
+    private static void passRequests(Socket client, Socket server) {
+        try (Closeable _ = server::shutdownOutput) {
+            client.getInputStream().transferTo(server.getOutputStream());
         } catch (IOException e) {
-            // The other side sees it, too: both sockets are closed by now.
-            return;
+            log.debug("a connection through the balancer broke", e);
         }
     }
 
