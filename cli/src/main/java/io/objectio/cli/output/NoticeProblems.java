@@ -53,6 +53,6 @@ final class NoticeProblems {
         return new Problem(stopped,
                 caller.node() + " cannot call " + names + ", which the metadata leader can: " + (gateway ? ofClients : "rebuilds may fail")
                         + ".",
-                "look at firewall, routes and names between the caller's host and the addresses in objectio-cli osd list; its log has the cause");
+                "look at firewall, routes, MTU and names between the caller's host and the addresses in objectio-cli osd list; its log has the cause");
     }
 }
