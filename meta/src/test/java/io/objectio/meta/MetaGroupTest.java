@@ -37,6 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -156,6 +157,17 @@ class MetaGroupTest {
         await("it is heard again",
                 () -> leader.rpc().call(nodes.get(follower).address(), new AdminRequest.GetMetaStatus(), Duration.ofSeconds(5))
                         .handle((_, failure) -> failure == null).join());
+    }
+
+    @Test
+    @DisplayName("R25: a leader that the only gateway cannot call lets the member lead that it can")
+    void theMemberLeadsThatTheGatewayReaches() {
+        NodeFixture.Node reached = nodes.get((nodes.indexOf(leader()) + 1) % nodes.size());
+
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            fixture.nanosAhead.addAndGet(Duration.ofMillis(300).toNanos());
+            return fixture.ask(reached.address(), new MetaRequest.GetMap(Optional.empty(), 0)) instanceof MetaResponse.MapIs;
+        });
     }
 
     @Test

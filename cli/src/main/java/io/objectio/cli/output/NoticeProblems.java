@@ -13,13 +13,14 @@ import java.util.stream.Collectors;
 
 /** What {@code cluster status} says of that which nodes have told the leader about themselves. */
 final class NoticeProblems {
-    private static final int OSDS_NAMED = 10;
+    private static final int NAMED = 10;
 
     private NoticeProblems() {}
 
     static List<Problem> of(ClusterStatus status) {
         return status.alarms().notices().stream().map(one -> switch (one.notice()) {
             case MetaRequest.CannotCall(var osds) -> cutOff(one, osds, status);
+            case MetaRequest.CutFromLeader(var callers) -> cutFromLeader(one.node(), callers);
             case MetaRequest.CertificateEnds(var at) -> new Problem(false,
                     "The certificate of " + one.node() + " is valid until " + at + "; after that it can make no connection.",
                     "objectio-cli cluster init as at first, then copy each NODE.pem to its host: docs/operations.md, Certificates");
@@ -48,11 +49,24 @@ final class NoticeProblems {
         boolean stopped = gateway
                 && Problem.takingShards(status).filter(disk -> !osds.contains(disk.osd())).count() < Problem.SHARDS_TO_WRITE;
         String ofClients = stopped ? "its clients cannot write, and may not read" : "its clients do without those disks";
-        String names = osds.stream().limit(OSDS_NAMED).map(OsdId::name).collect(Collectors.joining(", "))
-                + (osds.size() > OSDS_NAMED ? " and " + (osds.size() - OSDS_NAMED) + " more" : "");
+        String names = some(osds.stream().map(OsdId::name).toList());
         return new Problem(stopped,
                 caller.node() + " cannot call " + names + ", which the metadata leader can: " + (gateway ? ofClients : "rebuilds may fail")
                         + ".",
                 "look at firewall, routes, MTU and names between the caller's host and the addresses in objectio-cli osd list; its log has the cause");
+    }
+
+    private static Problem cutFromLeader(String leader, List<MetaRequest.Caller> callers) {
+        boolean gateway = callers.stream().anyMatch(caller -> caller.role() == Role.GATEWAY);
+        return new Problem(gateway,
+                some(callers.stream().map(MetaRequest.Caller::node).toList()) + " can call another metadata node and not the leader, "
+                        + leader
+                        + (gateway ? ": such a gateway serves no client." : "."),
+                "look at firewall, routes, MTU and names on the way to " + leader + "; until then: objectio-cli meta transfer-leader");
+    }
+
+    private static String some(List<String> names) {
+        return names.stream().limit(NAMED).collect(Collectors.joining(", "))
+                + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "");
     }
 }

@@ -161,7 +161,7 @@ record Problem(boolean urgent, String what, String next) {
         return standalone
                 ? "see whether its disk hangs or is gone: objectio-cli osd disk-status; the store makes the node anew on another disk by itself"
                 : "start it again (systemctl start objectio-meta@" + member.name()
-                        + "); if its disk hangs or is gone: docs/operations.md, Metadata nodes";
+                        + "); if it runs, look at the network to it; if its disk hangs or is gone: docs/operations.md, Metadata nodes";
     }
 
     private static Problem down(Osd osd, ClusterStatus status) {

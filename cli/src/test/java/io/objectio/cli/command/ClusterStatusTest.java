@@ -103,7 +103,7 @@ class ClusterStatusTest {
                 """
 
                         Metadata node meta3 is down, last seen 5m ago: 2 of 3 are left, and none of them may be lost.
-                          Next: start it again (systemctl start objectio-meta@meta3); if its disk hangs or is gone: docs/operations.md, Metadata nodes
+                          Next: start it again (systemctl start objectio-meta@meta3); if it runs, look at the network to it; if its disk hangs or is gone: docs/operations.md, Metadata nodes
                         """);
 
         assertThat(status(cluster(osds().osds(), eightDisks(DiskState.FAILED), true, List.of(1500L, 20L, 3L), 0))).isEqualTo(8);
@@ -261,6 +261,18 @@ class ClusterStatusTest {
         assertThat(console.out).contains("RED", "gateway2 cannot call osd3, osd4,", "osd12 and 2 more,", "its clients cannot write");
         assertThat(statusWhere(Role.OSD, "osd1", many)).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "osd1 cannot call osd3, osd4,", "rebuilds may fail");
+    }
+
+    @Test
+    void whoCannotCallTheLeaderIsNamed() {
+        MetaRequest.Caller osd = new MetaRequest.Caller(Role.OSD, "osd3");
+        MetaRequest.Caller gateway = new MetaRequest.Caller(Role.GATEWAY, "gateway2");
+
+        assertThat(statusWhere(Role.META, "meta1", new MetaRequest.CutFromLeader(List.of(osd)))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "osd3 can call another metadata node and not the leader, meta1.",
+                "meta transfer-leader");
+        assertThat(statusWhere(Role.META, "meta1", new MetaRequest.CutFromLeader(List.of(gateway, osd)))).isEqualTo(8);
+        assertThat(console.out).contains("RED", "gateway2, osd3 can call", "serves no client");
     }
 
     @Test

@@ -123,6 +123,23 @@ class PartitionIT {
     }
 
     @Test
+    @DisplayName("R25: a leader that only its followers reach gives way, and the store serves again")
+    void aLeaderThatNoDaemonReachesGivesWay() throws Exception {
+        try (DevClusterProcess cluster = DevClusterProcess.start(directory.resolve("cluster"), 1, "--netns", "--meta", "3", "--osd", "1",
+                "--disks", "6");
+                S3Client client = cluster.clientWithoutRetries(0)) {
+            cluster.client(0).createBucket(request -> request.bucket(BUCKET));
+            String leader = cluster.leader();
+
+            cluster.tell("cut", leader, "--to", "gateway1,osd1,repair1");
+
+            await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).until(() -> !cluster.leader().equals(leader));
+            await().atMost(Duration.ofSeconds(20)).ignoreExceptions().untilAsserted(
+                    () -> client.putObject(request -> request.bucket(BUCKET).key("after"), RequestBody.fromBytes(new byte[900_000])));
+        }
+    }
+
+    @Test
     @DisplayName("R25, S19, S36, S47: cuts of every kind leave each answer one that a single copy could have given, and the cluster serves again")
     void everyAnswerIsOneThatASingleCopyCouldHaveGiven() throws Exception {
         try (DevClusterProcess cluster = DevClusterProcess.start(directory.resolve("cluster"), 2, "--netns", "--meta", "3", "--osd", "3",

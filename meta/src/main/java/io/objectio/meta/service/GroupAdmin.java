@@ -34,14 +34,16 @@ final class GroupAdmin {
     private static final Duration LOOK = Duration.ofMillis(200);
 
     private final MetaLog metaLog;
+    private final Callers callers;
     private final Rpc rpc;
     private final Scheduler scheduler;
     private final Ticker ticker;
     private final boolean faultSwitches;
 
-    GroupAdmin(MetaLog metaLog, boolean faultSwitches, MetaService.Surroundings around) {
+    GroupAdmin(MetaLog metaLog, Callers callers, boolean faultSwitches, MetaService.Surroundings around) {
         this.faultSwitches = faultSwitches;
         this.metaLog = metaLog;
+        this.callers = callers;
         this.rpc = around.rpc();
         this.scheduler = around.scheduler();
         this.ticker = around.ticker();
@@ -59,6 +61,8 @@ final class GroupAdmin {
             case MetaRequest.GetMember() -> CompletableFuture.completedFuture(self());
             case MetaRequest.GetDamage() ->
                 CompletableFuture.completedFuture(new MetaResponse.DamageIs(metaLog.member().damage(), metaLog.ownTime()));
+            case MetaRequest.GetCallers() ->
+                CompletableFuture.completedFuture(new MetaResponse.CallersAre(callers.persistent(ticker.nanos())));
             case MetaRequest.GetDigest() -> CompletableFuture.supplyAsync(metaLog::digest, Thread::startVirtualThread);
         };
         return answer.<MetaResponse>thenApply(Function.identity()).exceptionally(failure -> MetaLog.failure(failure, true));

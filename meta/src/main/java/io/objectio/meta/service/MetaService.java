@@ -54,10 +54,12 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private final Scheduler scheduler;
     private final Ticker ticker;
     private final StateCache cache = new StateCache();
+    private final Callers callers = new Callers();
     private final Heartbeats heartbeats;
     private final Leases leases;
     private final AdminService admin;
     private final GroupAdmin group;
+    private final LeaderReach reach;
     private final LongPolls polls;
     private final LeaderRounds rounds;
     private final RepairDesk desk;
@@ -102,8 +104,10 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.rounds = new LeaderRounds(config, metaLog, cache, leaderWork, desk, orphans, around);
         this.removed = new RemovedDisks(reads, around.rpc(), around.ticker());
         replica.onApplied(this::stateChanged);
-        this.group = new GroupAdmin(metaLog, config.faultSwitches(), around);
+        this.group = new GroupAdmin(metaLog, callers, config.faultSwitches(), around);
         this.admin = new AdminService(config, metaLog, reads, walks, cache, heartbeats, desk, orphans, group, around);
+        this.reach = new LeaderReach(member::status, to -> member.transferLeadership(Optional.of(to)), around.rpc(), callers,
+                admin.notices(), ticker);
     }
 
     private OrphanSweep.Door door() {
@@ -125,7 +129,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     /** Begins the leader's rounds; the member runs already. */
     public void start() {
         timers = List.of(scheduler.repeat(config.tick(), rounds::tick), scheduler.repeat(MemberWatch.PERIOD, this::askMembers),
-                scheduler.repeat(MetaRequest.Notice.EVERY, admin::tellOfSpace));
+                scheduler.repeat(MetaRequest.Notice.EVERY, admin::tellOfSpace), scheduler.repeat(MetaRequest.Notice.EVERY, reach::tick));
         askMembers();
         rounds.soon();
         stateChanged();
@@ -221,6 +225,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     }
 
     private CompletionStage<MetaResponse> answer(MetaRequest request, RpcPeer peer) {
+        callers.asked(peer, ticker.nanos());
         return switch (request) {
             case MetaRequest.Submit submit when submit.mutation() instanceof Mutation.RegisterOsd osd -> register(submit, osd);
             case MetaRequest.Submit submit -> submit(submit);

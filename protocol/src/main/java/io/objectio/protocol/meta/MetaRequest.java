@@ -14,6 +14,7 @@ import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.rpc.Message;
+import io.objectio.protocol.rpc.RpcPeer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -105,6 +106,14 @@ public sealed interface MetaRequest extends Message {
         public CannotCall { osds = List.copyOf(osds); }
     }
 
+    /** The leader's own: these daemons keep asking another metadata node, and are not heard here. */
+    record CutFromLeader(List<Caller> callers) implements Notice {
+        public CutFromLeader { callers = List.copyOf(callers); }
+    }
+
+    /** A daemon, as its handshake names it. */
+    record Caller(RpcPeer.Role role, String node) {}
+
     /** Condemned shards of a disk that are to be deleted. Answer: CondemnedAre. */
     record GetCondemned(DiskId disk, int limit) implements MetaRequest {}
 
@@ -173,6 +182,9 @@ public sealed interface MetaRequest extends Message {
 
     /** What the scrub has found in the files of this member, and what its clock says, whether it leads or not; reads nothing. Answer: DamageIs. */
     record GetDamage() implements OfGroup {}
+
+    /** Which daemons keep asking this member, whether it leads or not; reads nothing. Answer: CallersAre. */
+    record GetCallers() implements OfGroup {}
 
     /**
      * Part of a disk's inventory: all shards that it has behind after, up to upTo (empty: to the end). Answer: InventoryCompared.

@@ -198,6 +198,11 @@ public sealed interface MetaResponse extends Message {
     /** problem: for people; empty where none was found. time: by the member's own clock. */
     record DamageIs(Optional<String> problem, Instant time) implements OfGroup {}
 
+    /** The daemons that have asked this member again and again in the last seconds, by name. */
+    record CallersAre(List<MetaRequest.Caller> callers) implements OfGroup {
+        public CallersAre { callers = List.copyOf(callers); }
+    }
+
     record SparseBlobs(List<SparseBlob> blobs) implements MetaResponse {
         public SparseBlobs { blobs = List.copyOf(blobs); }
     }

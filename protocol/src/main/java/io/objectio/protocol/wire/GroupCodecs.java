@@ -24,6 +24,7 @@ final class GroupCodecs {
             case MetaRequest.GetMember _ -> MessageTypes.GET_MEMBER;
             case MetaRequest.GetDigest _ -> MessageTypes.GET_DIGEST;
             case MetaRequest.GetDamage _ -> MessageTypes.GET_DAMAGE;
+            case MetaRequest.GetCallers _ -> MessageTypes.GET_CALLERS;
         };
     }
 
@@ -34,7 +35,7 @@ final class GroupCodecs {
                 Fields.putNode(out, node);
                 out.i32(incarnation).text(raftAddress).text(rpcAddress);
             }
-            case MetaRequest.GetMember _,MetaRequest.GetDigest _,MetaRequest.GetDamage _ -> {
+            case MetaRequest.GetMember _,MetaRequest.GetDigest _,MetaRequest.GetDamage _,MetaRequest.GetCallers _ -> {
             }
         }
     }
@@ -51,6 +52,7 @@ final class GroupCodecs {
             case MessageTypes.GET_MEMBER -> Optional.of(new MetaRequest.GetMember());
             case MessageTypes.GET_DIGEST -> Optional.of(new MetaRequest.GetDigest());
             case MessageTypes.GET_DAMAGE -> Optional.of(new MetaRequest.GetDamage());
+            case MessageTypes.GET_CALLERS -> Optional.of(new MetaRequest.GetCallers());
             default -> Optional.empty();
         };
     }
@@ -61,6 +63,7 @@ final class GroupCodecs {
             case MetaResponse.Admitted _ -> MessageTypes.ADMITTED;
             case MetaResponse.MemberIs _ -> MessageTypes.MEMBER_IS;
             case MetaResponse.DamageIs _ -> MessageTypes.DAMAGE_IS;
+            case MetaResponse.CallersAre _ -> MessageTypes.CALLERS_ARE;
             case MetaResponse.DigestIs _ -> MessageTypes.DIGEST_IS;
         };
     }
@@ -76,6 +79,7 @@ final class GroupCodecs {
             case MetaResponse.MemberIs(var group, var generation, var peer, var led, var term, var lastTerm, var lastIndex, var members) ->
                 putGroup(out, group, generation).text(peer).bool(led).i64(term).i64(lastTerm).i64(lastIndex).texts(members);
             case MetaResponse.DamageIs(var problem, var time) -> out.optional(problem, FieldWriter::text).i64(time.toEpochMilli());
+            case MetaResponse.CallersAre(var callers) -> out.list(callers, GroupCodecs::putCaller);
             case MetaResponse.DigestIs(var index, var digest) -> out.i64(index).bytes(digest.toArray());
         }
     }
@@ -89,6 +93,7 @@ final class GroupCodecs {
                 yield Optional.of(new MetaResponse.Invited(cluster, group, generation, in.i32()));
             }
             case MessageTypes.ADMITTED -> Optional.of(new MetaResponse.Admitted());
+            case MessageTypes.CALLERS_ARE -> Optional.of(new MetaResponse.CallersAre(in.list(GroupCodecs::getCaller)));
             case MessageTypes.DAMAGE_IS ->
                 Optional.of(new MetaResponse.DamageIs(in.optional(FieldReader::text), Instant.ofEpochMilli(in.i64())));
             case MessageTypes.DIGEST_IS -> Optional.of(new MetaResponse.DigestIs(in.i64(), Bytes.of(in.byteArray())));
@@ -153,4 +158,11 @@ final class GroupCodecs {
         boolean done = in.bool();
         return Optional.of(new AdminResponse.GroupChanged(done, in.text()));
     }
+
+    static void putCaller(FieldWriter out, MetaRequest.Caller caller) {
+        Fields.putRole(out, caller.role());
+        out.text(caller.node());
+    }
+
+    static MetaRequest.Caller getCaller(FieldReader in) { return new MetaRequest.Caller(Fields.getRole(in), in.text()); }
 }

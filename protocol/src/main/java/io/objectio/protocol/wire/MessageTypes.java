@@ -70,6 +70,7 @@ final class MessageTypes {
     static final int NOT_SCRUBBED = 0x036b;
     static final int HTTPS_ENDS = 0x036c;
     static final int WRONG_BLOB_READ = 0x036d;
+    static final int CUT_FROM_LEADER = 0x036e;
     static final int REPORT_FINDINGS = 0x0322;
 
     static final int INVITE = 0x0361;
@@ -77,6 +78,7 @@ final class MessageTypes {
     static final int GET_MEMBER = 0x0363;
     static final int GET_DIGEST = 0x0364;
     static final int GET_DAMAGE = 0x0366;
+    static final int GET_CALLERS = 0x036f;
 
     static final int SUBMITTED = 0x0401;
     static final int META_FAILED = 0x0402;
@@ -111,6 +113,7 @@ final class MessageTypes {
     static final int DIGEST_IS = 0x0464;
     /** 0x0466 was this message without the time. */
     static final int DAMAGE_IS = 0x0467;
+    static final int CALLERS_ARE = 0x046b;
 
     static final int LIST_OSDS = 0x0501;
     static final int LIST_DISKS = 0x0502;

@@ -1,7 +1,5 @@
 package io.objectio.protocol.wire;
 
-import io.objectio.protocol.meta.MetaRequest.WrongBlobRead;
-import io.objectio.protocol.meta.MetaRequest.HttpsEnds;
 import io.objectio.common.checksum.CrcList;
 import io.objectio.common.id.AccountId;
 import io.objectio.common.id.BucketId;
@@ -12,12 +10,11 @@ import io.objectio.common.id.ObjectKey;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
-import io.objectio.protocol.meta.MetaRequest.CannotCall;
-import io.objectio.protocol.meta.MetaRequest.CertificateEnds;
-import io.objectio.protocol.meta.MetaRequest.NotScrubbed;
-import io.objectio.protocol.meta.MetaRequest.SpaceRunsOut;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaRequest.ByteRange;
+import io.objectio.protocol.meta.MetaRequest.CannotCall;
+import io.objectio.protocol.meta.MetaRequest.CertificateEnds;
+import io.objectio.protocol.meta.MetaRequest.CutFromLeader;
 import io.objectio.protocol.meta.MetaRequest.GetAccounts;
 import io.objectio.protocol.meta.MetaRequest.GetBucket;
 import io.objectio.protocol.meta.MetaRequest.GetCondemned;
@@ -26,13 +23,17 @@ import io.objectio.protocol.meta.MetaRequest.GetMap;
 import io.objectio.protocol.meta.MetaRequest.GetParts;
 import io.objectio.protocol.meta.MetaRequest.GetUpload;
 import io.objectio.protocol.meta.MetaRequest.Heartbeat;
+import io.objectio.protocol.meta.MetaRequest.HttpsEnds;
 import io.objectio.protocol.meta.MetaRequest.ListBuckets;
 import io.objectio.protocol.meta.MetaRequest.ListObjects;
 import io.objectio.protocol.meta.MetaRequest.ListParts;
 import io.objectio.protocol.meta.MetaRequest.ListUploads;
 import io.objectio.protocol.meta.MetaRequest.Lookup;
+import io.objectio.protocol.meta.MetaRequest.NotScrubbed;
 import io.objectio.protocol.meta.MetaRequest.RenewSession;
+import io.objectio.protocol.meta.MetaRequest.SpaceRunsOut;
 import io.objectio.protocol.meta.MetaRequest.Submit;
+import io.objectio.protocol.meta.MetaRequest.WrongBlobRead;
 import io.objectio.protocol.rpc.Message;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,7 @@ final class MetaRequestCodec {
             case HttpsEnds _ -> MessageTypes.HTTPS_ENDS;
             case WrongBlobRead _ -> MessageTypes.WRONG_BLOB_READ;
             case CannotCall _ -> MessageTypes.CANNOT_CALL;
+            case CutFromLeader _ -> MessageTypes.CUT_FROM_LEADER;
             case NotScrubbed _ -> MessageTypes.NOT_SCRUBBED;
             case SpaceRunsOut _ -> MessageTypes.SPACE_RUNS_OUT;
             case GetBucket _ -> MessageTypes.GET_BUCKET;
@@ -88,6 +90,7 @@ final class MetaRequestCodec {
             case WrongBlobRead(var at) -> Fields.putInstant(out, at);
             case SpaceRunsOut(var freeBytes) -> out.i64(freeBytes);
             case CannotCall(var osds) -> out.list(osds, Fields::putOsd);
+            case CutFromLeader(var callers) -> out.list(callers, GroupCodecs::putCaller);
             case GetBucket(var name) -> out.text(name);
             case ListBuckets(var account, var after, var limit) -> out.optional(account, Fields::putAccount)
                     .optional(after, FieldWriter::text).i32(limit);
@@ -154,6 +157,7 @@ final class MetaRequestCodec {
             case MessageTypes.WRONG_BLOB_READ -> Optional.of(new WrongBlobRead(Fields.getInstant(in)));
             case MessageTypes.SPACE_RUNS_OUT -> Optional.of(new SpaceRunsOut(in.i64()));
             case MessageTypes.CANNOT_CALL -> Optional.of(new CannotCall(in.list(Fields::getOsd)));
+            case MessageTypes.CUT_FROM_LEADER -> Optional.of(new CutFromLeader(in.list(GroupCodecs::getCaller)));
             case MessageTypes.GET_BUCKET -> Optional.of(new GetBucket(in.text()));
             case MessageTypes.LIST_BUCKETS -> {
                 Optional<AccountId> account = in.optional(Fields::getAccount);
