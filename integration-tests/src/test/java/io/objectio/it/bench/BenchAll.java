@@ -11,6 +11,7 @@ import io.objectio.cli.bench.BenchPlan.Operation;
 import io.objectio.cli.bench.ObjectSizes;
 import io.objectio.common.files.Trees;
 import io.objectio.it.cluster.OperatorCli;
+import io.objectio.it.cluster.Stretch;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -121,7 +122,7 @@ public final class BenchAll {
         double begin = Store.now();
         try (Store store = Store.standalone(data())) {
             figures.add(Figure.atMost("process start to first successful PUT", firstPut(store) - begin, "s", 4, 1.5));
-            java.util.concurrent.locks.LockSupport.parkNanos(10_000_000_000L);
+            Stretch.of(Duration.ofSeconds(10));
             figures.add(Figure.atMost("resident memory, idle", store.memoryMiB("VmRSS"), "MiB", 350, 250));
         }
     }
@@ -295,10 +296,10 @@ public final class BenchAll {
         try (Store store = Store.standalone(data())) {
             Requests.Run _ = run(store, plan(store, Operation.get, TINY, 256, most).forOnly(SETTLE, TURN));
             // It is not idle right after them: RocksDB merges files, and what an idle store does is compiled.
-            java.util.concurrent.locks.LockSupport.parkNanos(240_000_000_000L);
+            Stretch.of(Duration.ofSeconds(240));
             double cpu = store.cpuSeconds();
             double since = Store.now();
-            java.util.concurrent.locks.LockSupport.parkNanos(300_000_000_000L);
+            Stretch.of(Duration.ofSeconds(300));
             figures.add(Figure.atMost(String.format(Locale.ROOT, "idle CPU with %,d objects", most),
                     100 * (store.cpuSeconds() - cpu) / (Store.now() - since), "% of a core", 1, 0.2));
             sayWhatObjectsTake(store);

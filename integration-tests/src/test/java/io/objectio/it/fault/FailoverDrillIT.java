@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.DevClusterProcess;
+import io.objectio.it.cluster.Stretch;
 import io.objectio.standalone.dev.Balancer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,8 +38,6 @@ class FailoverDrillIT {
     @TempDir
     Path directory;
 
-    private static void pause(Duration time) { LockSupport.parkNanos(time.toNanos()); }
-
     private static void say(String what, List<Double> pauses, String promised) {
         List<Double> sorted = pauses.stream().sorted().toList();
         System.out.printf(Locale.ROOT, "%-52s median %.2f s, worst %.2f s of %d (promised: %s)%n", what + ":",
@@ -59,7 +57,7 @@ class FailoverDrillIT {
                 S3Client other = cluster.client(balancer.endpoint())) {
             one.createBucket(request -> request.bucket(BUCKET));
             try (AckedWrites load = new AckedWrites(BUCKET, List.of(one, two))) {
-                pause(WARM_UP);
+                Stretch.of(WARM_UP);
                 failures.addAll(load.failures());
                 report("at the start");
                 leaders(cluster, load, two);
@@ -67,7 +65,7 @@ class FailoverDrillIT {
                 osds(cluster, load, "an OSD that falls silent (SIGSTOP)", DevClusterProcess::silence);
             }
             try (AckedWrites load = new AckedWrites(BUCKET, List.of(balanced, other))) {
-                pause(BEFORE);
+                Stretch.of(BEFORE);
                 gateways(cluster, load, balanced);
                 System.out.printf(Locale.ROOT, "%-52s %d times%n", "the balancer turned to the other gateway:", balancer.refused());
             }
@@ -89,7 +87,7 @@ class FailoverDrillIT {
             String leader = cluster.leader();
             long killed = ticker.nanos();
             cluster.kill(leader);
-            pause(WATCHED);
+            Stretch.of(WATCHED);
             writes.add(load.longestWritePause(killed));
             reads.add(load.longestReadPause(killed));
             System.out.printf(Locale.ROOT, "%3d %s: writes %.2f s, reads %.2f s%n", trial + 1, leader, writes.getLast(), reads.getLast());
@@ -118,13 +116,13 @@ class FailoverDrillIT {
             String osd = "osd" + (1 + trial % 6);
             long lost = ticker.nanos();
             loss.of(cluster, osd);
-            pause(WATCHED);
+            Stretch.of(WATCHED);
             writes.add(load.longestWritePause(lost));
             reads.add(load.longestReadPause(lost));
             cluster.kill(osd);
             cluster.start(osd);
             cluster.awaitReady(osd);
-            pause(SETTLED);
+            Stretch.of(SETTLED);
             cluster.awaitWhole();
             failures.addAll(load.failures());
         }
@@ -139,11 +137,11 @@ class FailoverDrillIT {
             String gateway = "gateway" + (1 + trial % 2);
             long killed = ticker.nanos();
             cluster.kill(gateway);
-            pause(WATCHED);
+            Stretch.of(WATCHED);
             writes.add(load.longestWritePause(killed));
             cluster.start(gateway);
             cluster.awaitReady(gateway);
-            pause(SETTLED);
+            Stretch.of(SETTLED);
             load.verifyAround(killed, reader);
             failures.addAll(load.failures());
         }

@@ -3,12 +3,12 @@ package io.objectio.it.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.it.cluster.DevClusterProcess;
+import io.objectio.it.cluster.Stretch;
 import io.objectio.it.linear.Histories;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,19 +41,19 @@ class LinearThroughLeaderLossIT {
             }
             Histories histories = new Histories(BUCKET, 5, 6, clients);
             for (int round = 0; round < rounds; round++) {
-                LockSupport.parkNanos(BETWEEN.toNanos());
+                Stretch.of(BETWEEN);
                 String leader = cluster.leader();
                 if (round % 2 == 0) {
                     cluster.kill(leader);
-                    LockSupport.parkNanos(BETWEEN.toNanos());
+                    Stretch.of(BETWEEN);
                     cluster.start(leader);
                 } else {
                     cluster.silence(leader);
-                    LockSupport.parkNanos(ASLEEP.toNanos());
+                    Stretch.of(ASLEEP);
                     cluster.wake(leader);
                 }
                 cluster.awaitCaughtUp(leader);
-                LockSupport.parkNanos(BETWEEN.toNanos());
+                Stretch.of(BETWEEN);
                 histories.turnToNewKeys();
             }
             histories.close();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.DevClusterProcess;
 import io.objectio.it.cluster.OperatorCli;
+import io.objectio.it.cluster.Stretch;
 import io.objectio.it.linear.Histories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -59,9 +59,9 @@ class PartitionIT {
             new Fault("a link that comes and goes", (cluster, leader, _) -> {
                 for (int i = 0; i < 4; i++) {
                     cluster.tell("cut", leader);
-                    pause(Duration.ofMillis(500));
+                    Stretch.of(Duration.ofMillis(500));
                     cluster.tell("mend");
-                    pause(Duration.ofMillis(500));
+                    Stretch.of(Duration.ofMillis(500));
                 }
             }));
 
@@ -69,8 +69,6 @@ class PartitionIT {
         return List.of("meta1", "meta2", "meta3").stream().filter(name -> !name.equals(one) && !name.equals(other)).findFirst()
                 .orElseThrow();
     }
-
-    private static void pause(Duration time) { LockSupport.parkNanos(time.toNanos()); }
 
     @BeforeAll
     static void needsNamespaces() throws IOException, InterruptedException {
@@ -153,13 +151,13 @@ class PartitionIT {
             }
             Histories histories = new Histories(BUCKET, 5, 25, clients);
             for (Fault fault : FAULTS) {
-                pause(BETWEEN);
+                Stretch.of(BETWEEN);
                 String leader = cluster.leader();
                 String follower = leader.equals("meta1") ? "meta2" : "meta1";
                 int before = histories.count();
                 long unknown = histories.unknown();
                 fault.cut().in(cluster, leader, follower);
-                pause(CUT);
+                Stretch.of(CUT);
                 System.out.printf("%-55s %,5d calls, %d of unknown effect%n", fault.what() + ":", histories.count() - before,
                         histories.unknown() - unknown);
                 assertThat(histories.count()).as("calls while cut: " + fault.what()).isGreaterThan(before + 20);
@@ -169,7 +167,7 @@ class PartitionIT {
                 }
                 histories.turnToNewKeys();
             }
-            pause(BETWEEN);
+            Stretch.of(BETWEEN);
             histories.close();
             assertThat(histories.violations()).isEmpty();
             assertThat(cluster.stop()).as(cluster.text()).isZero();
