@@ -1,6 +1,6 @@
 package io.objectio.codec;
 
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.common.time.Scheduler;

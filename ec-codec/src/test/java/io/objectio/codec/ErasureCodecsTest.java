@@ -8,7 +8,7 @@ import io.objectio.codec.loop.CodingLoop;
 import io.objectio.codec.loop.CodingProgram;
 import io.objectio.codec.loop.IsalLoop;
 import io.objectio.codec.loop.SwarLoop;
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
 import java.io.IOException;

@@ -1,12 +1,11 @@
 package io.objectio.gateway;
 
-import io.objectio.protocol.client.MetaChannel;
 import io.objectio.codec.ErasureCodecs;
 import io.objectio.common.buffer.BufferRegion;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.DaemonProcess;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.common.time.Clock;
@@ -25,6 +24,7 @@ import io.objectio.gateway.s3.Readiness;
 import io.objectio.gateway.stripe.StripeMemory;
 import io.objectio.gateway.write.StripedObjectWriter;
 import io.objectio.gateway.write.WriteLimits;
+import io.objectio.protocol.client.MetaChannel;
 import io.objectio.protocol.client.OsdReach;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.rpc.Rpc;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.config.ConfigLoader;
 import io.objectio.common.config.Loaded;
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import java.nio.file.Path;
 import java.util.Map;

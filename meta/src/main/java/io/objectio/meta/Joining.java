@@ -1,8 +1,8 @@
 package io.objectio.meta;
 
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.DaemonProcess;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.raft.Invitation;

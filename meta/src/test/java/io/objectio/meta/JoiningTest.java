@@ -3,9 +3,9 @@ package io.objectio.meta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.NodeId;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.raft.RaftMemberConfig;

@@ -1,9 +1,9 @@
 package io.objectio.osd;
 
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.OsdId;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;

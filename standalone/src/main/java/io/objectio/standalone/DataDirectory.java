@@ -1,9 +1,9 @@
 package io.objectio.standalone;
 
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.OsdId;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.osd.OsdNode;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.objectio.standalone;
 
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.raft.FolderCopy;
 import io.objectio.meta.raft.RaftMemberConfig.Begin.AsSurvivor;

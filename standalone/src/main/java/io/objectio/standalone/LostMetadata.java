@@ -1,8 +1,8 @@
 package io.objectio.standalone;
 
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.files.FileErrors;
 import io.objectio.common.files.FileLookup;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.raft.FolderCopy;
 import io.objectio.meta.raft.RaftMember;

@@ -1,12 +1,12 @@
 package io.objectio.standalone;
 
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.files.FileErrors;
 import io.objectio.common.files.FileLookup;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.OsdId;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;

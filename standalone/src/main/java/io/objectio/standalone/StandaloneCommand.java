@@ -1,8 +1,8 @@
 package io.objectio.standalone;
 
 import io.objectio.common.config.HostPort;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.lifecycle.DaemonProcess;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.ForeignFiles;
 import io.objectio.common.time.Clock;
 import io.objectio.meta.raft.RaftMemberConfig;

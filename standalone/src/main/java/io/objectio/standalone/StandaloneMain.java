@@ -1,7 +1,7 @@
 package io.objectio.standalone;
 
 import io.objectio.cli.command.VersionOfBuild;
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.standalone.dev.DevClusterCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package io.objectio.cli.output;
 
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import java.util.List;
 
 /** A failure, for stderr: three lines for people, a document for scripts. next may be more to the point than the code's own. */

@@ -1,7 +1,7 @@
 package io.objectio.cli.output;
 
 import io.objectio.common.config.Durations;
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.UnfinishedUploads;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.objectio.cli.output;
 
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.admin.AdminResponse.RepairedShard;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.objectio.cli.output;
 
 import io.objectio.common.cluster.OsdState;
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.protocol.admin.AdminResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

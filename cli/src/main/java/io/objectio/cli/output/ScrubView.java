@@ -1,7 +1,7 @@
 package io.objectio.cli.output;
 
 import io.objectio.common.cluster.DiskState;
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.protocol.admin.AdminResponse.DiskScrub;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.objectio.cli.output;
 
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import java.util.List;
 
 /** What one command shows. The table is for people and the scripts of the manual; the JSON is a contract named by its schema. */

@@ -1,6 +1,6 @@
 package io.objectio.common.config;
 
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.objectio.common.lifecycle;
 
+import io.objectio.common.exit.ExitCode;
+import io.objectio.common.exit.Halt;
 import java.io.PrintStream;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

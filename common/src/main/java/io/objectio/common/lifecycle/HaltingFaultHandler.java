@@ -1,5 +1,7 @@
 package io.objectio.common.lifecycle;
 
+import io.objectio.common.exit.ExitCode;
+import io.objectio.common.exit.Halt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,5 +1,6 @@
 package io.objectio.common.lifecycle;
 
+import io.objectio.common.exit.ExitCode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

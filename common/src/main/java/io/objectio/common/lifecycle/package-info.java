@@ -1,3 +1,3 @@
-/** Start, stop and the ways a process ends: exit codes and what a broken invariant does. */
+/** Start, stop and the ways a process ends: signals, and what a broken invariant does. */
 @org.jspecify.annotations.NullMarked
 package io.objectio.common.lifecycle;

@@ -1,7 +1,7 @@
 package io.objectio.common.time;
 
-import io.objectio.common.lifecycle.ExitCode;
-import io.objectio.common.lifecycle.Halt;
+import io.objectio.common.exit.ExitCode;
+import io.objectio.common.exit.Halt;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;

@@ -2,6 +2,7 @@ package io.objectio.common.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.exit.ExitCode;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.objectio.it.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.files.Trees;
-import io.objectio.common.lifecycle.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.objectio.it.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.objectio.common.lifecycle.ExitCode;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.it.cluster.OperatorCli;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.files.FileLookup;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import java.io.IOException;
 import java.io.Reader;

@@ -1,7 +1,7 @@
 package io.objectio.meta.raft;
 
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.files.FileLookup;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.RandomSource;
 import java.io.IOException;

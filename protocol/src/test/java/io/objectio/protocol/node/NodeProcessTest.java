@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.config.ClusterConfig;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.id.ClusterId;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;

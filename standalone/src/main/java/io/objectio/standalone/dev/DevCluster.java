@@ -1,11 +1,11 @@
 package io.objectio.standalone.dev;
 
 import io.objectio.common.config.ConfigException;
+import io.objectio.common.exit.ExitCode;
 import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.lifecycle.DaemonProcess;
-import io.objectio.common.lifecycle.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.setup.ClusterSetup;
 import io.objectio.common.time.Clock;

@@ -1,4 +1,4 @@
-package io.objectio.common.lifecycle;
+package io.objectio.common.exit;
 
 /** What a process of ours returns to its caller; scripts and systemd units rely on the numbers. */
 public enum ExitCode {

@@ -1,4 +1,4 @@
-package io.objectio.common.lifecycle;
+package io.objectio.common.exit;
 
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
