@@ -13,6 +13,7 @@ import io.objectio.common.lifecycle.ForeignFiles;
 import io.objectio.common.lifecycle.HaltingFaultHandler;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.RandomSource;
+import io.objectio.common.time.SystemScheduler;
 import io.objectio.meta.raft.RaftMember;
 import io.objectio.meta.raft.RaftMemberConfig;
 import io.objectio.meta.raft.RaftMemberConfig.Begin;
@@ -84,6 +85,7 @@ public final class MetaMain {
                 }
                 joining.begin(meta, self);
             }
+            node.mayCall(meta::addressesOfALeader, node.resources().add("names", new SystemScheduler("names-ahead")));
             node.scheduler().repeat(LOOK_FOR_REMOVAL, () -> endIfRemoved(meta));
             int generation = meta.generation();
             node.scheduler().repeat(LOOK_FOR_LATER_GROUP,

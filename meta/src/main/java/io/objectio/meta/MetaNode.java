@@ -1,6 +1,7 @@
 package io.objectio.meta;
 
 import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.StartRefused;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -162,6 +164,13 @@ public final class MetaNode implements AutoCloseable {
     /** As it is applied here, without those that were replaced; none while the node does not run. */
     public List<DiskRow> disks() {
         return running.flatMap(now -> now.service().map()).map(ShownDisks::of).orElse(List.of());
+    }
+
+    /** All that it calls when it leads: Raft of the members, and the OSDs. Reads its disk. */
+    Stream<String> addressesOfALeader() {
+        return running.filter(now -> now.service().whenInitialised().isDone()).stream()
+                .flatMap(now -> Stream.concat(now.member().raftAddresses().stream(),
+                        now.service().map().stream().flatMap(map -> map.osds().stream()).map(OsdRow::address)));
     }
 
     /** How many members the group has, as far as it knows; 0 while the node does not run. */

@@ -94,6 +94,7 @@ public final class OsdMain {
             node.serve(HostPort.parse(config.listen()), Optional.empty(), osd.handler());
             osd.start();
             node.scheduler().repeat(MetaRequest.Notice.EVERY, osd.reach()::round);
+            node.mayCall(osd::osdAddresses, node.scheduler());
             node.serveOps(HostPort.parse(config.opsListen()), () -> obstacles(osd));
             codecs.settleLater(node.scheduler());
             log.info("serving osd={} address={} disks={}", config.name(), config.address(), List.copyOf(osd.disks()));

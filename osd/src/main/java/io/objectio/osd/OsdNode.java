@@ -1,6 +1,7 @@
 package io.objectio.osd;
 
 import io.objectio.codec.ErasureCodec;
+import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
@@ -27,8 +28,8 @@ import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.DiskStoreOpener;
 import io.objectio.protocol.client.OsdReach;
-import io.objectio.protocol.meta.MetaRequest.CompareInventory;
 import io.objectio.protocol.meta.MetaRequest;
+import io.objectio.protocol.meta.MetaRequest.CompareInventory;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.InventoryCompared;
 import io.objectio.protocol.osd.OsdResponse;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * One OSD: its disks, the handler that answers for them, and the reports to meta. Standalone embeds several, the daemon one.
@@ -227,6 +229,11 @@ public final class OsdNode implements AutoCloseable {
 
     /** Whether meta has answered within the lease, so that writes are taken. */
     public boolean takesWrites() { return fence.look(); }
+
+    /** Of all OSDs that it knows of: a rebuild may read from any. */
+    Stream<String> osdAddresses() {
+        return fence.map().stream().flatMap(map -> map.osds().stream()).map(OsdRow::address);
+    }
 
     /** The disks in the order of the settings. */
     public List<DiskView> disks() {

@@ -257,6 +257,8 @@ final class Membership {
 
     List<String> lives() { return peers().stream().map(peer -> peer.getId().toString()).toList(); }
 
+    List<String> addresses() { return peers().stream().map(RaftPeer::getAddress).toList(); }
+
     private Optional<RaftPeer> find(NodeId node) {
         return peers().stream().filter(peer -> Identity.nodeName(peer.getId().toString()).equals(node.name())).findFirst();
     }

@@ -246,6 +246,8 @@ public final class RaftMember<R> implements AutoCloseable {
         return running().membership().lives();
     }
 
+    public List<String> raftAddresses() { return running().membership().addresses(); }
+
     /** What a node needs to become a member. Only the leader; see {@link Membership}. */
     public CompletableFuture<Invitation> invite(NodeId node) {
         return leading(membership -> membership.invite(node));

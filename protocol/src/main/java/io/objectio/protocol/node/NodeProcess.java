@@ -11,6 +11,7 @@ import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.Resources;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
+import io.objectio.common.names.NamesAhead;
 import io.objectio.common.ops.OpsServer;
 import io.objectio.common.ops.Readiness;
 import io.objectio.common.time.Clock;
@@ -45,6 +46,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A node of a cluster as a process of its own: what all daemons share. What is added to its resources is closed in the reverse order. */
 public final class NodeProcess {
@@ -59,6 +62,7 @@ public final class NodeProcess {
     private final Ticker ticker = Ticker.system();
     private final RandomSource random = RandomSource.secure();
     private final MetricsRegistry metrics = new MetricsRegistry().withJvm();
+    private final NamesAhead names = new NamesAhead();
     private final Scheduler scheduler;
     private final NettyTransport transport;
     /** Only of an OSD. All that OSDs ask each other is repair or scrub (docs/decisions/0042). */
@@ -123,6 +127,7 @@ public final class NodeProcess {
         boolean serves = false;
         try {
             node.tls.ifPresent(own -> node.watch(own, config.meta()));
+            node.mayCall(config.meta()::stream, node.scheduler);
             String where = assembly.start(node);
             serves = true;
             return new DaemonProcess.Service() {
@@ -184,6 +189,11 @@ public final class NodeProcess {
                     sample.is((double) own.reloads(), "taken");
                     sample.is((double) own.failures(), "refused");
                 }, "outcome");
+    }
+
+    /** Addresses that this node needs after a failure, which may take the name servers too. They are asked for again and again, on that scheduler. */
+    public void mayCall(Supplier<Stream<String>> addresses, Scheduler on) {
+        on.repeat(NamesAhead.PERIOD, () -> names.lookUp(addresses.get()));
     }
 
     /** This node's certificate; empty without TLS. */
