@@ -21,11 +21,11 @@ import org.apache.ratis.server.leader.LogAppender;
 /** Ratis' gRPC, the same on the wire, with a {@link FollowerInbox} between it and the server, and a {@link BoundedAppender} for each follower. Public because Ratis makes it from its name. */
 public final class GrpcWithInbox implements RpcType {
     /** Held, or its level would be collected with it. */
-    private static final Logger CHANNELS = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl");
+    private static final Logger GRPC = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
 
     static {
-        // It writes a stack trace past our log for each try to resolve a member's name. Ratis says the same, and counts the repeats.
-        CHANNELS.setLevel(Level.SEVERE);
+        // It writes past our log, and a stack trace for each name that is not resolved and each stream that breaks. Ratis says the same, and counts the repeats.
+        GRPC.setLevel(Level.SEVERE);
     }
 
     @Override
