@@ -1,14 +1,15 @@
 package io.objectio.standalone;
 
-import io.objectio.common.time.Ticker;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.common.time.SystemScheduler;
+import io.objectio.common.time.Ticker;
 import io.objectio.meta.MetaNode;
 import io.objectio.meta.raft.FolderCopy;
 import io.objectio.meta.raft.LogPosition;
 import io.objectio.osd.disk.DiskLayout;
+import io.objectio.protocol.meta.MetaRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +48,8 @@ final class MetadataCopies implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final Duration SCRUB_PERIOD = Duration.ofDays(1);
     private static final Duration PATIENCE = Duration.ofSeconds(20);
+    /** A minute of notices. Counted, not timed: a process that has stood still has missed no write. */
+    private static final int LOOKS = 12;
     private static final Logger log = LoggerFactory.getLogger(MetadataCopies.class);
 
     /** One disk's copy. making: the last try, which may hang with its disk. */
@@ -67,6 +71,7 @@ final class MetadataCopies implements AutoCloseable {
     /** They get no first copy: what is mounted there may be the disk of another store. */
     private Set<Path> away = Set.of();
     private volatile int kept;
+    private final AtomicInteger looksSinceAll = new AtomicInteger();
 
     MetadataCopies(Supplier<MetaNode> node, DataDirectory directory, Path metadata, MetadataDisks disks) {
         this.node = node;
@@ -106,6 +111,14 @@ final class MetadataCopies implements AutoCloseable {
                 + WANTED + " are wanted.", sample -> sample.is(kept));
     }
 
+    /** What {@code cluster status} is to say of them. To be asked every {@link MetaRequest.Notice#EVERY}; does not wait. */
+    Optional<MetaRequest.Notice> behind() {
+        return looksSinceAll.incrementAndGet() <= LOOKS
+                ? Optional.empty()
+                // With all of them in the last round that ended, that was a minute ago.
+                : Optional.of(new MetaRequest.CopiesBehind(kept < WANTED ? kept : 0, WANTED));
+    }
+
     /** Where a disk has a copy, or a member itself. */
     static Path folder(Path disk) { return disk.resolve(DiskLayout.METADATA); }
 
@@ -139,6 +152,7 @@ final class MetadataCopies implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | ExecutionException | TimeoutException e) {
+            kept = 0;
             log.warn("the metadata is not copied now", e);
         }
     }
@@ -153,6 +167,9 @@ final class MetadataCopies implements AutoCloseable {
         }
         if (done.size() != kept) {
             log.info("copies of the metadata disks={} wanted={}", done, WANTED);
+        }
+        if (done.size() == WANTED) {
+            looksSinceAll.set(0);
         }
         kept = done.size();
     }

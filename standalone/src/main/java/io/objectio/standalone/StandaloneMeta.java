@@ -108,6 +108,8 @@ final class StandaloneMeta implements AutoCloseable {
     void beginCopies() throws IOException {
         if (copies.isPresent()) {
             copies.get().begin();
+            MetaChannel meta = new MetaChannel(rpc, addresses());
+            scheduler.repeat(MetaRequest.Notice.EVERY, () -> copies.get().behind().ifPresent(meta::tell));
         } else {
             members.keepStoreFiles();
         }

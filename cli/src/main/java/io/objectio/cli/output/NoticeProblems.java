@@ -21,6 +21,14 @@ final class NoticeProblems {
         return status.alarms().notices().stream().map(one -> switch (one.notice()) {
             case MetaRequest.CannotCall(var osds) -> cutOff(one, osds, status);
             case MetaRequest.CutFromLeader(var callers) -> cutFromLeader(one.node(), callers);
+            case MetaRequest.MembersClosed(var nodes) -> new Problem(false,
+                    "The metadata leader, " + one.node() + ", hears " + some(nodes)
+                            + " in Raft and cannot call there as daemons do: such a node may serve nobody when it leads.",
+                    "look at firewall, routes and MTU on the way to its 'advertise' address (port 9101 by default)");
+            case MetaRequest.CopiesBehind(var upToDate, var wanted) -> new Problem(false,
+                    upToDate + " of " + wanted + " copies of the metadata are up to date: "
+                            + (upToDate == 0 ? "the names of new objects are in one folder only." : "it survives the loss of fewer disks."),
+                    "the store's log says why ('cannot be copied', 'not copied now'); a first copy of large metadata only takes its time");
             case MetaRequest.CertificateEnds(var at) -> new Problem(false,
                     "The certificate of " + one.node() + " is valid until " + at + "; after that it can make no connection.",
                     "objectio-cli cluster init as at first, then copy each NODE.pem to its host: docs/operations.md, Certificates");

@@ -276,6 +276,18 @@ class ClusterStatusTest {
     }
 
     @Test
+    void aFollowerThatCouldNotServeIsNamed() {
+        assertThat(statusWhere(Role.META, "meta1", new MetaRequest.MembersClosed(List.of("meta3")))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "meta1, hears meta3 in Raft", "firewall");
+    }
+
+    @Test
+    void metadataWithoutItsCopiesIsNotWell() {
+        assertThat(statusWhere(Role.META, "meta1", new MetaRequest.CopiesBehind(0, 3))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "0 of 3 copies of the metadata", "in one folder only");
+    }
+
+    @Test
     void disksThatNoScrubReadsAreNotWell() {
         assertThat(statusWhere(Role.OSD, "osd1", new MetaRequest.NotScrubbed(2, Instant.parse("2026-01-02T03:04:05Z")))).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "2 disks of osd1", "since 2026-01-02)", "scrub start");

@@ -178,6 +178,25 @@ class LeaderReachTest {
     }
 
     @Test
+    void namesAFollowerThatOnlyRaftReachesButNotOneThatStartsOrIsDown() {
+        for (int start = 0; start < 3; start++) {
+            silent.add("b");
+            pass(10, List.of(), List.of());
+            assertThat(notices.all(_ -> true)).isEmpty();
+            silent.clear();
+            pass(5, List.of(), List.of());
+        }
+        silent.add("b");
+        pass(15, List.of(), List.of());
+        assertThat(notices.all(_ -> true)).singleElement().extracting(one -> one.notice())
+                .isEqualTo(new MetaRequest.MembersClosed(List.of("meta2")));
+
+        meta2 = new GroupStatus.Member("meta2", "b", false, COMMITTED, GroupStatus.SILENT_MILLIS + 1);
+        pass(20, List.of(), List.of());
+        assertThat(notices.all(_ -> true)).isEmpty();
+    }
+
+    @Test
     void passesOverAMemberThatDoesNotAnswer() {
         silent.add("b");
         pass(20, List.of(), List.of(GATEWAY1));

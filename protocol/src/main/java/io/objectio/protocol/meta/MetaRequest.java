@@ -111,6 +111,14 @@ public sealed interface MetaRequest extends Message {
         public CutFromLeader { callers = List.copyOf(callers); }
     }
 
+    /** The leader's own: these members follow it in Raft, and do not answer at the address that daemons would call. */
+    record MembersClosed(List<String> nodes) implements Notice {
+        public MembersClosed { nodes = List.copyOf(nodes); }
+    }
+
+    /** Of a standalone's sole member: for a minute, fewer disks than wanted have had a copy of its folder that is up to date. */
+    record CopiesBehind(int upToDate, int wanted) implements Notice {}
+
     /** A daemon, as its handshake names it. */
     record Caller(RpcPeer.Role role, String node) {}
 

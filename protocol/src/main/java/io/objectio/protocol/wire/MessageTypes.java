@@ -71,6 +71,8 @@ final class MessageTypes {
     static final int HTTPS_ENDS = 0x036c;
     static final int WRONG_BLOB_READ = 0x036d;
     static final int CUT_FROM_LEADER = 0x036e;
+    static final int MEMBERS_CLOSED = 0x0370;
+    static final int COPIES_BEHIND = 0x0371;
     static final int REPORT_FINDINGS = 0x0322;
 
     static final int INVITE = 0x0361;

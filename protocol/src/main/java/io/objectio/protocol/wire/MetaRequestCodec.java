@@ -14,6 +14,7 @@ import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaRequest.ByteRange;
 import io.objectio.protocol.meta.MetaRequest.CannotCall;
 import io.objectio.protocol.meta.MetaRequest.CertificateEnds;
+import io.objectio.protocol.meta.MetaRequest.CopiesBehind;
 import io.objectio.protocol.meta.MetaRequest.CutFromLeader;
 import io.objectio.protocol.meta.MetaRequest.GetAccounts;
 import io.objectio.protocol.meta.MetaRequest.GetBucket;
@@ -29,6 +30,7 @@ import io.objectio.protocol.meta.MetaRequest.ListObjects;
 import io.objectio.protocol.meta.MetaRequest.ListParts;
 import io.objectio.protocol.meta.MetaRequest.ListUploads;
 import io.objectio.protocol.meta.MetaRequest.Lookup;
+import io.objectio.protocol.meta.MetaRequest.MembersClosed;
 import io.objectio.protocol.meta.MetaRequest.NotScrubbed;
 import io.objectio.protocol.meta.MetaRequest.RenewSession;
 import io.objectio.protocol.meta.MetaRequest.SpaceRunsOut;
@@ -51,6 +53,8 @@ final class MetaRequestCodec {
             case WrongBlobRead _ -> MessageTypes.WRONG_BLOB_READ;
             case CannotCall _ -> MessageTypes.CANNOT_CALL;
             case CutFromLeader _ -> MessageTypes.CUT_FROM_LEADER;
+            case MembersClosed _ -> MessageTypes.MEMBERS_CLOSED;
+            case CopiesBehind _ -> MessageTypes.COPIES_BEHIND;
             case NotScrubbed _ -> MessageTypes.NOT_SCRUBBED;
             case SpaceRunsOut _ -> MessageTypes.SPACE_RUNS_OUT;
             case GetBucket _ -> MessageTypes.GET_BUCKET;
@@ -91,6 +95,8 @@ final class MetaRequestCodec {
             case SpaceRunsOut(var freeBytes) -> out.i64(freeBytes);
             case CannotCall(var osds) -> out.list(osds, Fields::putOsd);
             case CutFromLeader(var callers) -> out.list(callers, GroupCodecs::putCaller);
+            case MembersClosed(var nodes) -> out.list(nodes, FieldWriter::text);
+            case CopiesBehind(var upToDate, var wanted) -> out.u8(upToDate).u8(wanted);
             case GetBucket(var name) -> out.text(name);
             case ListBuckets(var account, var after, var limit) -> out.optional(account, Fields::putAccount)
                     .optional(after, FieldWriter::text).i32(limit);
@@ -158,6 +164,8 @@ final class MetaRequestCodec {
             case MessageTypes.SPACE_RUNS_OUT -> Optional.of(new SpaceRunsOut(in.i64()));
             case MessageTypes.CANNOT_CALL -> Optional.of(new CannotCall(in.list(Fields::getOsd)));
             case MessageTypes.CUT_FROM_LEADER -> Optional.of(new CutFromLeader(in.list(GroupCodecs::getCaller)));
+            case MessageTypes.MEMBERS_CLOSED -> Optional.of(new MembersClosed(in.list(FieldReader::text)));
+            case MessageTypes.COPIES_BEHIND -> Optional.of(new CopiesBehind(in.u8(), in.u8()));
             case MessageTypes.GET_BUCKET -> Optional.of(new GetBucket(in.text()));
             case MessageTypes.LIST_BUCKETS -> {
                 Optional<AccountId> account = in.optional(Fields::getAccount);
