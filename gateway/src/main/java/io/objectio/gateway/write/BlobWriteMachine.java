@@ -11,17 +11,16 @@ import io.objectio.common.id.ShardId;
 import io.objectio.gateway.cluster.DiskHealth;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.WrittenBlob;
-import io.objectio.protocol.osd.OsdResponse;
-import io.objectio.protocol.rpc.RpcException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * One attempt to write one blob to the disks of one placement group: decides what is sent when, what a failure means, and when enough shards are
+ * One attempt to write one blob to the disks of one placement group: decides what is sent when, what follows from its {@link Setbacks}, and when enough shards are
  * durable. Knows cells by number only; the driver has the bytes. Pure: (event, now) to actions; one thread.
  *
  * <p>Invariants: cells of a shard are sent in order, at most windowCells unacknowledged; after a failure nothing is sent until all answers of that
@@ -49,7 +48,6 @@ final class BlobWriteMachine {
 
     private final BlobId blob;
     private final PgRow pg;
-    private final PgChooser.Choice choice;
     private final boolean lastTry;
     /** No map is kept: this lives as long as its upload, and those of a large cluster have megabytes each. */
     private final Supplier<ClusterMap> newestMap;
@@ -60,6 +58,7 @@ final class BlobWriteMachine {
     private final int stripes;
     private final List<ShardProgress> shards = new ArrayList<>();
     private final StallWatch stall;
+    private final Setbacks setbacks;
     private Status status = Status.OPEN;
     private String failure = "";
     private int ready;
@@ -79,7 +78,6 @@ final class BlobWriteMachine {
     BlobWriteMachine(BlobId blob, PgChooser.Choice choice, boolean lastTry, ClusterMap map, Supplier<ClusterMap> newestMap, long length,
             WriteLimits limits, DiskHealth health, LongSupplier sendings) {
         this.blob = blob;
-        this.choice = choice;
         this.lastTry = lastTry;
         this.newestMap = newestMap;
         this.pg = choice.pg();
@@ -87,6 +85,7 @@ final class BlobWriteMachine {
         this.limits = limits;
         this.health = health;
         this.stall = new StallWatch(pg.scheme().ackShards(), limits.stall(), health);
+        this.setbacks = new Setbacks(choice, shards, limits);
         this.sendings = sendings;
         this.stripes = layout.stripeCount();
         for (int i = 0; i < pg.scheme().shardCount(); i++) {
@@ -186,13 +185,13 @@ final class BlobWriteMachine {
             case CellOutcome.Received() when cell == stripes - 1 ->
                 lose(shard, "last cell taken in without a word on durability", false, out);
             case CellOutcome.Received() -> shard.acknowledge(cell);
-            case CellOutcome.Refused(var reason, var message) -> refused(shard, cell, reason, message, now, out);
+            case CellOutcome.Refused(var reason, var message) -> setBack(shard, setbacks.refused(shard, cell, reason, message, now), out);
             case CellOutcome.Spoilt() when status == Status.OPEN -> {
                 spoilt = true;
                 fail("bytes changed in the memory of this gateway", out);
             }
             case CellOutcome.Spoilt() -> lose(shard, "its bytes changed in the memory of this gateway", false, out);
-            case CellOutcome.Lost(var code, var message) -> unanswered(shard, cell, code, message, now, out);
+            case CellOutcome.Lost(var code, var message) -> setBack(shard, setbacks.unanswered(shard, code, message, now), out);
         }
         if (status == Status.OPEN) {
             proceed(now, out);
@@ -211,7 +210,7 @@ final class BlobWriteMachine {
         }
         for (ShardProgress shard : shards) {
             if (shard.state == ShardProgress.State.STALE) {
-                retarget(shard, map, now, out);
+                setBack(shard, setbacks.retarget(shard, map, now), out);
             }
         }
         proceed(now, out);
@@ -224,82 +223,11 @@ final class BlobWriteMachine {
         }
     }
 
-    private void refused(ShardProgress shard, int cell, OsdResponse.Reason reason, String message, long now, List<WriteAction> out) {
-        switch (reason) {
-            case BUSY -> {
-                if (shard.mustResend || shard.busyTries-- > 0) {
-                    shard.again(now + limits.busyPause().toNanos());
-                } else {
-                    lose(shard, "busy for too long: " + message, false, out);
-                }
-            }
-            case STALE_EPOCH -> {
-                if (shard.mustResend) {
-                    shard.again(now);
-                } else if (shard.staleTries-- > 0) {
-                    shard.state = ShardProgress.State.STALE;
-                    shard.again(now);
-                    if (!refreshing) {
-                        refreshing = true;
-                        out.add(new WriteAction.RefreshMap());
-                    }
-                } else {
-                    lose(shard, "its epoch stayed too old: " + message, false, out);
-                }
-            }
-            case WRONG_CRC -> {
-                if (shard.mustResend || shard.crcTries-- > 0) {
-                    shard.again(now);
-                } else {
-                    lose(shard, "bytes arrived damaged again and again: " + message, true, out);
-                }
-            }
-            case BAD_SEQUENCE -> {
-                if (cell > shard.lowestUnacknowledged()) {
-                    shard.again(now);
-                } else {
-                    lose(shard, "out of order: " + message, false, out);
-                }
-            }
-            case UNKNOWN_DISK, DISK_FAILED, DISK_AWAY, DISK_FULL, FENCED -> lose(shard, reason + ": " + message, true, out);
-            case DIFFERENT_BYTES, ABSENT, CORRUPT, BAD_REQUEST, TOO_FEW_SOURCES -> lose(shard, reason + ": " + message, false, out);
-        }
-    }
-
-    private void unanswered(ShardProgress shard, int cell, RpcException.Code code, String message, long now, List<WriteAction> out) {
-        switch (code) {
-            case BUSY -> refused(shard, cell, OsdResponse.Reason.BUSY, message, now, out);
-            case UNREACHABLE, CONNECTION_LOST, INTERNAL -> {
-                if (shard.mustResend || shard.lostTries-- > 0) {
-                    shard.again(now);
-                } else {
-                    lose(shard, code + ": " + message, true, out);
-                }
-            }
-            case DEADLINE, REFUSED, UNSUPPORTED -> lose(shard, code + ": " + message, true, out);
-        }
-    }
-
-    private void retarget(ShardProgress shard, ClusterMap map, long now, List<WriteAction> out) {
-        shard.state = ShardProgress.State.OPEN;
-        PgRow row = map.pg(pg.id()).orElse(null);
-        if (row == null) {
-            lose(shard, "its group is gone from the map", false, out);
-            return;
-        }
-        DiskId disk = choice.standIns().getOrDefault(shard.index, row.slots().get(shard.index).current());
-        boolean newer = row.epoch().compareTo(shard.epoch) > 0;
-        if (disk.equals(shard.disk)) {
-            shard.again(newer ? now : now + limits.busyPause().toNanos());
-        } else if (shards.stream().anyMatch(other -> other != shard && other.disk.equals(disk)) || !map.writable(disk)) {
-            lose(shard, "its slot moved to disk " + disk + ", which cannot take it", false, out);
-            return;
-        } else {
-            shard.moveTo(disk);
-            map.disk(disk).ifPresent(found -> shard.incarnation = found.incarnation());
-        }
-        if (newer) {
-            shard.epoch = row.epoch();
+    private void setBack(ShardProgress shard, Optional<Setbacks.Loss> loss, List<WriteAction> out) {
+        loss.ifPresent(it -> lose(shard, it.why(), it.suspect(), out));
+        if (shard.state == ShardProgress.State.STALE && !refreshing) {
+            refreshing = true;
+            out.add(new WriteAction.RefreshMap());
         }
     }
 
