@@ -50,7 +50,13 @@ final class Setbacks {
     private Optional<Loss> busy(ShardProgress shard, String message, long now) {
         return shard.mustResend || shard.busyTries-- > 0
                 ? again(shard, now + limits.busyPause().toNanos())
-                : lost("busy for too long: " + message, false);
+                : lost("busy for too long: " + message, othersHaveRoom());
+    }
+
+    /** Then it is that disk or its OSD, and the next try would meet it again. Where the whole store is busy, no disk is better than another. */
+    private boolean othersHaveRoom() {
+        return shards.stream().filter(other -> other.state != ShardProgress.State.LOST && other.busyTries == limits.busyTries())
+                .count() >= choice.pg().scheme().k();
     }
 
     private static Optional<Loss> stale(ShardProgress shard, String message, long now) {

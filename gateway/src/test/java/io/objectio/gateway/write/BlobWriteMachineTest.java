@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class BlobWriteMachineTest {
@@ -226,6 +227,23 @@ class BlobWriteMachineTest {
         answer(machine, 1, refused(Reason.BUSY));
         durable(machine, 0, 2, 3, 4, 5);
         assertThat(machine.status()).isEqualTo(Status.DURABLE);
+    }
+
+    /** Two: those of an OSD without file descriptors. Three: load. */
+    @ParameterizedTest
+    @CsvSource({"2, 2", "3, 0"})
+    void disksThatStayBusyAreAvoidedUnlessManyAre(int busy, int suspected) {
+        BlobWriteMachine machine = small();
+        for (int round = 0; round <= LIMITS.busyTries(); round++) {
+            for (int index = 0; index < busy; index++) {
+                answer(machine, index, refused(Reason.BUSY));
+            }
+            now += 10;
+            machine.tick(now, out);
+        }
+
+        assertThat(machine.status()).isEqualTo(Status.FAILED);
+        assertThat(out).filteredOn(WriteAction.Suspect.class::isInstance).hasSize(suspected);
     }
 
     @ParameterizedTest

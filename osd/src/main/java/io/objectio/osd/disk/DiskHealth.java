@@ -1,5 +1,6 @@
 package io.objectio.osd.disk;
 
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.time.Ticker;
 import java.util.HashSet;
 import java.util.Set;
@@ -18,6 +19,7 @@ public final class DiskHealth {
     }
 
     private static final Logger log = LoggerFactory.getLogger(DiskHealth.class);
+    private static final LimitedLog limited = new LimitedLog(log);
 
     private final String disk;
     private final Ticker ticker;
@@ -106,7 +108,7 @@ public final class DiskHealth {
             return;
         }
         if (failure.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
-            log.warn("no file descriptor left, see `ulimit -n` disk={} cause=\"{}\"", disk, failure.getMessage());
+            limited.warn("no file descriptor left, see `ulimit -n` disk={} cause=\"{}\"", disk, failure.getMessage());
             return;
         }
         report(failure.kind() == DiskIoException.Kind.NO_SPACE ? DiskEvent.SPACE_LOW : DiskEvent.WRITE_ERROR,

@@ -196,10 +196,10 @@ final class LargeShardWrite implements ShardWrite {
     }
 
     private WriteResult failed(DiskIoException e) {
+        store.health().writeFailed(e);
         if (e.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
             return new WriteResult.Busy(shard(), String.valueOf(e.getMessage()));
         }
-        store.health().writeFailed(e);
         return e.kind() == DiskIoException.Kind.NO_SPACE
                 ? new WriteResult.Full(shard(), 0, head.length())
                 : new WriteResult.Unavailable(shard(), store.health().state(), String.valueOf(e.getMessage()));
