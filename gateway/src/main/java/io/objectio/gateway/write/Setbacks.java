@@ -50,13 +50,19 @@ final class Setbacks {
     private Optional<Loss> busy(ShardProgress shard, String message, long now) {
         return shard.mustResend || shard.busyTries-- > 0
                 ? again(shard, now + limits.busyPause().toNanos())
-                : lost("busy for too long: " + message, othersHaveRoom());
+                : lost("busy for too long: " + message, busyAlone(shard));
     }
 
-    /** Then it is that disk or its OSD, and the next try would meet it again. Where the whole store is busy, no disk is better than another. */
-    private boolean othersHaveRoom() {
-        return shards.stream().filter(other -> other.state != ShardProgress.State.LOST && other.busyTries == limits.busyTries())
-                .count() >= choice.pg().scheme().k();
+    /**
+     * It has taken nothing, and k others took their first cell at once: the next try would meet it again. Where the whole store is busy no disk is better
+     * than another, and later in a blob this one may be needed to mend it.
+     */
+    private boolean busyAlone(ShardProgress shard) {
+        return !shard.acknowledged(0) && shards.stream().filter(this::hasRoom).count() >= choice.pg().scheme().k();
+    }
+
+    private boolean hasRoom(ShardProgress shard) {
+        return shard.busyTries == limits.busyTries() && (shard.acknowledged(0) || shard.state == ShardProgress.State.DURABLE);
     }
 
     private static Optional<Loss> stale(ShardProgress shard, String message, long now) {

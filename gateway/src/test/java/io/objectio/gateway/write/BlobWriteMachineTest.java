@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,20 +230,41 @@ class BlobWriteMachineTest {
         assertThat(machine.status()).isEqualTo(Status.DURABLE);
     }
 
-    /** Two: those of an OSD without file descriptors. Three: load. */
-    @ParameterizedTest
-    @CsvSource({"2, 2", "3, 0"})
-    void disksThatStayBusyAreAvoidedUnlessManyAre(int busy, int suspected) {
-        BlobWriteMachine machine = small();
+    private void stayBusy(BlobWriteMachine machine, int disks) {
         for (int round = 0; round <= LIMITS.busyTries(); round++) {
-            for (int index = 0; index < busy; index++) {
-                answer(machine, index, refused(Reason.BUSY));
-            }
+            IntStream.range(0, disks).forEach(index -> answer(machine, index, refused(Reason.BUSY)));
             now += 10;
             machine.tick(now, out);
         }
+    }
+
+    /** The first are those of an OSD without file descriptors. The others are load, where some disks refuse and some have not answered yet. */
+    @ParameterizedTest
+    @CsvSource({"2, 4, 2", "3, 3, 0", "2, 3, 0"})
+    void disksThatStayBusyAreAvoidedWhereOthersHaveRoom(int busy, int durable, int suspected) {
+        BlobWriteMachine machine = small();
+        durable(machine, IntStream.range(busy, busy + durable).toArray());
+
+        stayBusy(machine, busy);
 
         assertThat(machine.status()).isEqualTo(Status.FAILED);
+        assertThat(out).filteredOn(WriteAction.Suspect.class::isInstance).hasSize(suspected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2", "2, 0"})
+    void aBusyDiskIsAvoidedOnlyWhileTheBytesCanGoElsewhere(int beganWell, int suspected) {
+        BlobWriteMachine machine = machine(2L * STRIPE);
+        machine.stripeReady(now, out);
+        IntStream.range(2 - beganWell, 6).forEach(index -> answer(machine, index, new CellOutcome.Received()));
+        if (released()) {
+            machine.stripeReady(now, out);
+            durable(machine, 2, 3, 4, 5);
+        }
+
+        stayBusy(machine, 2);
+
+        assertThat(machine.status()).isEqualTo(released() ? Status.SHORT : Status.FAILED);
         assertThat(out).filteredOn(WriteAction.Suspect.class::isInstance).hasSize(suspected);
     }
 
