@@ -166,10 +166,10 @@ public final class MetaNode implements AutoCloseable {
         return running.flatMap(now -> now.service().map()).map(ShownDisks::of).orElse(List.of());
     }
 
-    /** All that it calls when it leads: Raft of the members, and the OSDs. Reads its disk. */
+    /** All that it calls when it leads: the members and the OSDs. Reads its disk. */
     Stream<String> addressesOfALeader() {
         return running.filter(now -> now.service().whenInitialised().isDone()).stream()
-                .flatMap(now -> Stream.concat(now.member().raftAddresses().stream(),
+                .flatMap(now -> Stream.concat(now.member().addresses().stream(),
                         now.service().map().stream().flatMap(map -> map.osds().stream()).map(OsdRow::address)));
     }
 

@@ -9,11 +9,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
@@ -257,7 +259,9 @@ final class Membership {
 
     List<String> lives() { return peers().stream().map(peer -> peer.getId().toString()).toList(); }
 
-    List<String> addresses() { return peers().stream().map(RaftPeer::getAddress).toList(); }
+    List<String> addresses() {
+        return peers().stream().flatMap(peer -> Stream.of(peer.getAddress(), peer.getClientAddress())).filter(Objects::nonNull).toList();
+    }
 
     private Optional<RaftPeer> find(NodeId node) {
         return peers().stream().filter(peer -> Identity.nodeName(peer.getId().toString()).equals(node.name())).findFirst();

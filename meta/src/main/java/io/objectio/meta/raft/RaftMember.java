@@ -246,7 +246,8 @@ public final class RaftMember<R> implements AutoCloseable {
         return running().membership().lives();
     }
 
-    public List<String> raftAddresses() { return running().membership().addresses(); }
+    /** Of all members, for Raft and for their services. */
+    public List<String> addresses() { return running().membership().addresses(); }
 
     /** What a node needs to become a member. Only the leader; see {@link Membership}. */
     public CompletableFuture<Invitation> invite(NodeId node) {
