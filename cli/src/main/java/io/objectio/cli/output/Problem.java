@@ -27,7 +27,12 @@ record Problem(boolean urgent, String what, String next) {
     static List<Problem> of(ClusterStatus status) {
         List<Problem> problems = new ArrayList<>();
         lost(status).ifPresent(problems::add);
-        writes(status).ifPresent(problems::add);
+        if (allSilent(status)) {
+            problems.add(noOsdAnswers(status));
+        } else {
+            writes(status).ifPresent(problems::add);
+            status.osds().stream().filter(osd -> status.alarms().silent().contains(osd.id())).map(Problem::silent).forEach(problems::add);
+        }
         metadata(status.meta(), isStandalone(status), problems);
         alarms(status, problems);
         status.osds().stream().filter(osd -> osd.state() == OsdState.DOWN).map(osd -> down(osd, status)).forEach(problems::add);
@@ -67,14 +72,31 @@ record Problem(boolean urgent, String what, String next) {
                     + " to be other than what was written, which no repair can mend.",
                     "objectio-cli scrub status; the OSDs' logs name them, keep those"));
         }
-        status.osds().stream().filter(osd -> alarms.silent().contains(osd.id())).forEach(osd -> problems.add(new Problem(false,
-                osd.id() + " has fallen silent at " + osd.address()
-                        + "; until its heartbeats stay away and it is DOWN, its shards count as there.",
-                "stop nothing else; see whether it runs (systemctl status objectio-osd@" + osd.id()
-                        + "), and whether others can call that address")));
         alarms.orphans().ifPresent(why -> problems
                 .add(new Problem(false, "Shards that nobody owns keep their space: " + why + ".", "objectio-cli gc status")));
         problems.addAll(NoticeProblems.of(status));
+    }
+
+    private static Problem silent(Osd osd) {
+        return new Problem(false,
+                osd.id() + " has fallen silent at " + osd.address()
+                        + "; until its heartbeats stay away and it is DOWN, its shards count as there.",
+                "stop nothing else; see whether it runs (systemctl status objectio-osd@" + osd.id()
+                        + "), and whether others can call that address");
+    }
+
+    private static boolean allSilent(ClusterStatus status) {
+        int silent = status.alarms().silent().size();
+        return silent > 1 && !isStandalone(status) && silent == status.osds().stream().filter(osd -> osd.state() == OsdState.UP).count();
+    }
+
+    /** Only the leader has asked them, and it cannot tell their fault from its own. */
+    private static Problem noOsdAnswers(ClusterStatus status) {
+        return new Problem(true,
+                "None of the " + status.alarms().silent().size() + " OSDs that are UP answers the metadata leader"
+                        + status.meta().leader().map(leader -> ", " + leader).orElse("")
+                        + ": unless the fault is the leader's own, nothing can be read or written.",
+                "see whether they run; if clients are served, look at the leader's log, routes and limit of open files, and until then: objectio-cli meta transfer-leader");
     }
 
     /** Redundancy is counted by blobs and their owners, so a large object counts once for each of its parts. */

@@ -245,6 +245,17 @@ class ClusterStatusTest {
         assertThat(console.out).contains("YELLOW", "osd2 has fallen silent", "keep their space: too many.");
     }
 
+    @Test
+    void aLeaderThatCanCallNoOsdDoesNotSayThatWritesAreRefused() {
+        List<OsdId> all = allUp().stream().map(AdminResponse.Osd::id).toList();
+
+        assertThat(statusWith(new AdminResponse.Alarms(all, false, 0, Optional.empty(), List.of()))).isEqualTo(8);
+        assertThat(console.out).contains("RED", "None of the 4 OSDs that are UP answers the metadata leader, meta1:", "transfer-leader")
+                .doesNotContain("Writes are refused", "fallen silent");
+        statusWith(new AdminResponse.Alarms(all.subList(0, 3), false, 0, Optional.empty(), List.of()));
+        assertThat(console.out).contains("Writes are refused: 2 disks", "osd3 has fallen silent");
+    }
+
     private int statusWhere(Role role, String node, MetaRequest.Notice notice) {
         return statusWith(
                 new AdminResponse.Alarms(List.of(), false, 0, Optional.empty(), List.of(new AdminResponse.Noticed(role, node, notice))));
