@@ -66,6 +66,7 @@ public final class OpsServer implements AutoCloseable {
                     + ". Another program may hold the port; choose another (ops_listen, or --port-base of standalone).", bound.cause());
         }
         this.channel = bound.channel();
+        AcceptFailures.logThoseOf(channel);
     }
 
     private void makeRoomFor(Channel child) {

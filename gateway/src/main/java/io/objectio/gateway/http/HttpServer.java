@@ -16,6 +16,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.objectio.common.ops.AcceptFailures;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import java.io.IOException;
@@ -89,6 +90,7 @@ public final class HttpServer implements AutoCloseable {
             throw new IOException("cannot listen on " + config.host() + ":" + config.port() + ": " + bound.cause().getMessage(),
                     bound.cause());
         }
+        AcceptFailures.logThoseOf(bound.channel());
         listener = bound.channel();
         log.info("s3 listener open address={} tls={} transport={}", address(), tls.isPresent(), channelType.getSimpleName());
     }

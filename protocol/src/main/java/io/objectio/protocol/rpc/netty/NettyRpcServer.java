@@ -9,6 +9,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.objectio.common.ops.AcceptFailures;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Scheduler;
 import io.objectio.protocol.rpc.RpcHandler;
@@ -100,6 +101,7 @@ public final class NettyRpcServer implements AutoCloseable {
         if (!bound.isSuccess()) {
             throw new IOException("cannot listen on " + host + ":" + port + ": " + bound.cause().getMessage(), bound.cause());
         }
+        AcceptFailures.logThoseOf(bound.channel());
         listener = bound.channel();
         log.info("event=rpc-server-started role={} name={} address={}", self.role(), self.name(), address());
     }
