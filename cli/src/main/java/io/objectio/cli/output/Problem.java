@@ -27,7 +27,7 @@ record Problem(boolean urgent, String what, String next) {
     static List<Problem> of(ClusterStatus status) {
         List<Problem> problems = new ArrayList<>();
         lost(status).ifPresent(problems::add);
-        if (allSilent(status)) {
+        if (allSilent(status) && writableWhereUp(status).count() >= SHARDS_TO_WRITE) {
             problems.add(noOsdAnswers(status));
         } else {
             writes(status).ifPresent(problems::add);
@@ -122,8 +122,11 @@ record Problem(boolean urgent, String what, String next) {
     private static long writable(ClusterStatus status) { return takingShards(status).count(); }
 
     static Stream<Disk> takingShards(ClusterStatus status) {
-        return status.disks().stream()
-                .filter(disk -> disk.state().writable() && isUp(status, disk) && !status.alarms().silent().contains(disk.osd()));
+        return writableWhereUp(status).filter(disk -> !status.alarms().silent().contains(disk.osd()));
+    }
+
+    private static Stream<Disk> writableWhereUp(ClusterStatus status) {
+        return status.disks().stream().filter(disk -> disk.state().writable() && isUp(status, disk));
     }
 
     private static Optional<Problem> writes(ClusterStatus status) {

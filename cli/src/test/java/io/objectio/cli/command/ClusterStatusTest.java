@@ -228,8 +228,10 @@ class ClusterStatusTest {
         assertThat(console.out).contains("they are rebuilt once a repair manager runs");
     }
 
-    private int statusWith(AdminResponse.Alarms alarms) {
-        AdminResponse.ClusterStatus well = cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, 0L, 0L), 0);
+    private int statusWith(AdminResponse.Alarms alarms) { return statusWith(alarms, eightDisks(DiskState.HEALTHY)); }
+
+    private int statusWith(AdminResponse.Alarms alarms, List<AdminResponse.Disk> disks) {
+        AdminResponse.ClusterStatus well = cluster(allUp(), disks, true, List.of(1500L, 0L, 0L), 0);
         return status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), well.meta(), 16, 16, 0, 3, 1234, 1000,
                 well.missing(), 0, false, Optional.empty(), false, 0, 0, Map.of(), alarms));
     }
@@ -254,6 +256,8 @@ class ClusterStatusTest {
                 .doesNotContain("Writes are refused", "fallen silent");
         statusWith(new AdminResponse.Alarms(all.subList(0, 3), false, 0, Optional.empty(), List.of()));
         assertThat(console.out).contains("Writes are refused: 2 disks", "osd3 has fallen silent");
+        statusWith(new AdminResponse.Alarms(all, false, 0, Optional.empty(), List.of()), eightDisks(DiskState.HEALTHY).subList(0, 4));
+        assertThat(console.out).as("too few disks, whoever is at fault").contains("Writes are refused");
     }
 
     private int statusWhere(Role role, String node, MetaRequest.Notice notice) {
