@@ -251,20 +251,34 @@ class BlobWriteMachineTest {
         assertThat(out).filteredOn(WriteAction.Suspect.class::isInstance).hasSize(suspected);
     }
 
+    @Test
+    void aDiskThatWasBusyItselfIsNoSignOfRoom() {
+        BlobWriteMachine machine = small();
+        answer(machine, 5, refused(Reason.BUSY));
+        now += 10;
+        machine.tick(now, out);
+        durable(machine, 2, 3, 4, 5);
+
+        stayBusy(machine, 2);
+
+        assertThat(machine.status()).isEqualTo(Status.FAILED);
+        assertThat(out).noneMatch(WriteAction.Suspect.class::isInstance);
+    }
+
     @ParameterizedTest
     @CsvSource({"0, 2", "2, 0"})
     void aBusyDiskIsAvoidedOnlyWhileTheBytesCanGoElsewhere(int beganWell, int suspected) {
         BlobWriteMachine machine = machine(2L * STRIPE);
         machine.stripeReady(now, out);
         IntStream.range(2 - beganWell, 6).forEach(index -> answer(machine, index, new CellOutcome.Received()));
-        if (released()) {
+        if (beganWell > 0) {
             machine.stripeReady(now, out);
             durable(machine, 2, 3, 4, 5);
         }
 
         stayBusy(machine, 2);
 
-        assertThat(machine.status()).isEqualTo(released() ? Status.SHORT : Status.FAILED);
+        assertThat(machine.status()).isEqualTo(beganWell > 0 ? Status.SHORT : Status.FAILED);
         assertThat(out).filteredOn(WriteAction.Suspect.class::isInstance).hasSize(suspected);
     }
 
