@@ -61,8 +61,9 @@ public final class Balancer implements AutoCloseable {
     private void serve(Socket client) {
         open.add(client);
         try (client) {
+            int first = next.getAndIncrement();
             for (int tries = 0; tries < gateways.size(); tries++) {
-                URI gateway = gateways.get(Math.floorMod(next.getAndIncrement(), gateways.size()));
+                URI gateway = gateways.get(Math.floorMod(first + tries, gateways.size()));
                 Socket server = new Socket();
                 open.add(server);
                 try (server) {
