@@ -34,6 +34,7 @@ public final class GatewayMain {
             GatewayConfig gatewayConfig = config.gateway();
             GatewayNode gateway = node.resources().add("gateway", GatewayNode.start(gatewayConfig, new NodeId(config.name()), node.rpc(),
                     config.cluster().meta(), codecs.await(), node.metrics(), node.clock(), node.ticker(), node.scheduler(), node.random()));
+            node.resources().<AutoCloseable>add("clients", gateway::drain);
             node.serveOps(HostPort.parse(config.opsListen()), gateway::obstacles);
             if (!gateway.awaitReady(READY_WITHIN)) {
                 log.warn("serving without being fully ready obstacles={}", gateway.obstacles());

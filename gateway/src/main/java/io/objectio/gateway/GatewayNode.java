@@ -154,6 +154,9 @@ public final class GatewayNode implements AutoCloseable {
         return true;
     }
 
+    /** For one of several gateways, before {@link #close}: its clients go to the others. */
+    void drain() { server.drain(); }
+
     /** Lets running requests end for a while, then ends the session. */
     @Override
     public void close() {

@@ -38,6 +38,9 @@ public final class GatewayServer implements AutoCloseable {
     /** See {@link HttpServer#cutOffStalled}. */
     void cutOffStalled() { http.cutOffStalled(); }
 
+    /** See {@link HttpServer#drain}. */
+    void drain() { http.drain(); }
+
     /** Takes no more requests, lets those that run end for a while, then cuts them off. */
     @Override
     public void close() { http.close(); }

@@ -43,6 +43,7 @@ import org.slf4j.LoggerFactory;
  * idle      request head                   busy      a thread is started for it
  * idle      the same, last answer not out  idle      kept until it is: who takes no answers gets no more
  * idle      idle timeout, input closed     closed    nobody is waiting, once the last answer is out
+ * idle      the server stops               closed    the same
  * busy      bytes of a next request        busy      kept, reading stops until this one is answered
  * busy      answered, body read, kept      idle      next request, perhaps from what was kept
  * busy      answered, little body left     busy      the rest is swallowed, then idle
@@ -58,6 +59,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private static final long LINGER_BYTES = 64L << 20;
     private static final String PLAIN_HTTP = "HTTP/1.1 400 Bad Request\r\ncontent-type: text/plain\r\nconnection: close\r\n"
             + "content-length: 48\r\n\r\nThis port speaks https; begin the URL with that\n";
+    private static final Object SERVER_STOPS = new Object();
 
     private record Exchange(InboundBody body, OutboundResponse response) {}
 
@@ -83,6 +85,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         HeadMemory heads = shared.admission().headMemory();
         channel.pipeline().addLast(new StrictRequestDecoder(shared.config(), heads), new HttpResponseEncoder(),
                 new Connection(shared, heads));
+    }
+
+    /** The server stops: a client that sees this one closed does not send a request on it. Any thread. */
+    static void closeIfIdle(Channel channel) {
+        channel.pipeline().fireUserEventTriggered(SERVER_STOPS);
     }
 
     @Override
@@ -177,7 +184,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private OutboundResponse response(Channel channel, InboundBody body, boolean head, boolean keepAlive) {
-        return new OutboundResponse(channel, body, head, keepAlive, shared.clock(),
+        return new OutboundResponse(channel, body, head, () -> keepAlive && !shared.draining().get(), shared.clock(),
                 shared.config().writeTimeout());
     }
 
@@ -229,7 +236,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void finished(ChannelHandlerContext context, Exchange exchange) {
         if (!exchange.response.ended()) {
             context.close();
-        } else if (exchange.response.closes()) {
+        } else if (exchange.response.closes() || shared.threads().isShutdown()) {
             linger(context);
         } else if (exchange.body.isComplete()) {
             next(context);
@@ -318,6 +325,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (SERVER_STOPS.equals(event) && current == null) {
+            if (answerNotOut) {
+                closeOnceWritten(context);
+            } else {
+                context.close();
+            }
+        }
         if (event instanceof SslHandshakeCompletionEvent handshake && handshake.cause() instanceof NotSslRecordException) {
             log.debug("plain http refused remote={}", context.channel().remoteAddress());
             // behind the TLS handler, which closes next: it goes out as it is

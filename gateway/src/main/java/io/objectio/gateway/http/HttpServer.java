@@ -2,6 +2,7 @@ package io.objectio.gateway.http;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -19,14 +20,18 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.objectio.common.ops.AcceptFailures;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
+import io.objectio.common.time.Ticker;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,10 +42,12 @@ public final class HttpServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HttpServer.class);
     private static final int BACKLOG = 1024;
     private static final long GRACE_SECONDS = 10;
+    /** The AWS SDK for Java sends on a connection unchecked for 2 s after its last use. */
+    private static final Duration DRAIN = Duration.ofSeconds(3);
 
-    /** What all connections share. */
+    /** What all connections share. draining: every answer is the last of its connection. */
     record Shared(HttpConfig config, RequestHandler handler, Clock clock, RequestIds ids, ExecutorService threads, Set<Channel> channels,
-            Admission admission) {}
+            Admission admission, AtomicBoolean draining) {}
 
     private final Shared shared;
     private final Optional<TlsCertificates> tls;
@@ -53,7 +60,7 @@ public final class HttpServer implements AutoCloseable {
         this.tls = tls;
         ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("s3-request-", 0).factory());
         this.shared = new Shared(config, handler, clock, new RequestIds(random), threads, ConcurrentHashMap.newKeySet(),
-                Admission.ofThisProcess());
+                Admission.ofThisProcess(), new AtomicBoolean());
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? HalfOpenEpoll.factory() : NioIoHandler.newFactory();
         int loopCount = config.eventLoopThreads() > 0
@@ -109,14 +116,22 @@ public final class HttpServer implements AutoCloseable {
         StalledClients.look(shared.channels());
     }
 
-    /** Takes no more connections, lets running requests end for a while, then cuts them off. */
+    /**
+     * Sends clients to other gateways before {@link #close}, without failing a request: takes no more connections, and answers one more request on each
+     * with {@code Connection: close}. Returns when all have gone, after 3 s at most.
+     */
+    public void drain() {
+        stopListening();
+        awaitEach(Channel::closeFuture, Ticker.system().nanos() + DRAIN.toNanos());
+    }
+
+    /** Takes no more requests, lets running ones end and their answers go out for a while, then cuts them off. */
     @Override
     public void close() {
-        Channel open = listener;
-        if (open != null) {
-            open.close().awaitUninterruptibly();
-        }
+        long deadline = Ticker.system().nanos() + TimeUnit.SECONDS.toNanos(GRACE_SECONDS);
+        stopListening();
         shared.threads().shutdown();
+        shared.channels().forEach(Connection::closeIfIdle);
         try {
             if (!shared.threads().awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS)) {
                 log.warn("requests cut off after graceSeconds={}", GRACE_SECONDS);
@@ -126,9 +141,23 @@ public final class HttpServer implements AutoCloseable {
             shared.threads().shutdownNow();
             Thread.currentThread().interrupt();
         }
-        for (Channel channel : shared.channels()) {
-            channel.close();
-        }
+        // A request's thread ends before a slow client has taken all of its answer.
+        awaitEach(channel -> channel.writeAndFlush(Unpooled.EMPTY_BUFFER), deadline);
+        shared.channels().forEach(Channel::close);
         loops.shutdownGracefully(0, GRACE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+
+    private void stopListening() {
+        shared.draining().set(true);
+        Channel open = listener;
+        if (open != null && open.isOpen()) {
+            open.close().awaitUninterruptibly();
+        }
+    }
+
+    private void awaitEach(Function<Channel, ChannelFuture> what, long deadlineNanos) {
+        for (Channel channel : shared.channels()) {
+            what.apply(channel).awaitUninterruptibly(deadlineNanos - Ticker.system().nanos(), TimeUnit.NANOSECONDS);
+        }
     }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,7 +36,7 @@ final class OutboundResponse implements S3Response {
     private final ClientOutput output;
     private final InboundBody body;
     private final boolean head;
-    private final boolean clientKeepsAlive;
+    private final BooleanSupplier keepAlive;
     private final Clock clock;
     private final Headers headers = new Headers();
     private boolean begun;
@@ -43,12 +44,13 @@ final class OutboundResponse implements S3Response {
     private boolean close;
     private long announced;
 
-    OutboundResponse(Channel channel, InboundBody body, boolean head, boolean clientKeepsAlive, Clock clock, Duration writeTimeout) {
+    /** keepAlive: asked when the answer begins. */
+    OutboundResponse(Channel channel, InboundBody body, boolean head, BooleanSupplier keepAlive, Clock clock, Duration writeTimeout) {
         this.channel = channel;
         this.output = new ClientOutput(channel, writeTimeout);
         this.body = body;
         this.head = head;
-        this.clientKeepsAlive = clientKeepsAlive;
+        this.keepAlive = keepAlive;
         this.clock = clock;
     }
 
@@ -136,7 +138,7 @@ final class OutboundResponse implements S3Response {
         if (!channel.isActive()) {
             throw new ClientGoneException("the client closed the connection before its answer");
         }
-        close = close || !clientKeepsAlive || !body.endsWithin(MAX_SWALLOWED_BYTES);
+        close = close || !keepAlive.getAsBoolean() || !body.endsWithin(MAX_SWALLOWED_BYTES);
     }
 
     private void fill(HttpResponse response) {

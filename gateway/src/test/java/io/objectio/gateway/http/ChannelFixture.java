@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Connections on channels whose time the test moves, to a handler that refuses everybody. */
@@ -73,7 +74,7 @@ abstract class ChannelFixture {
 
     private final HttpServer.Shared shared = new HttpServer.Shared(CONFIG, handler, () -> Instant.EPOCH,
             new RequestIds(RandomSource.seeded(1)),
-            new Here(), ConcurrentHashMap.newKeySet(), new Admission(CONNECTIONS, SHARED_HEAD_BYTES, 1 << 20));
+            new Here(), ConcurrentHashMap.newKeySet(), new Admission(CONNECTIONS, SHARED_HEAD_BYTES, 1 << 20), new AtomicBoolean());
 
     @BeforeEach
     void open() {

@@ -21,7 +21,7 @@ class OutboundResponseTest {
         @Override
         public void sendContinue() {}
     }, new BodyMemory(1 << 20));
-    private final OutboundResponse response = new OutboundResponse(channel, body, false, true, () -> Instant.EPOCH,
+    private final OutboundResponse response = new OutboundResponse(channel, body, false, () -> true, () -> Instant.EPOCH,
             Duration.ofSeconds(1));
 
     @Test

@@ -139,7 +139,7 @@ class SlowClientsTest extends ChannelFixture {
         EmbeddedChannel socket = new EmbeddedChannel(new FullSocket());
         socket.config().setWriteBufferWaterMark(new WriteBufferWaterMark(1, 1 << 10));
         InboundBody none = new InboundBody(0, true, false, 1, CONFIG.bodyTimeout(), new Ignored(), new BodyMemory(1 << 20));
-        OutboundResponse response = new OutboundResponse(socket, none, false, true, () -> Instant.EPOCH,
+        OutboundResponse response = new OutboundResponse(socket, none, false, () -> true, () -> Instant.EPOCH,
                 Duration.ofMillis(50));
         response.begin(200, 200_000);
         assertThat(response.awaitRoom(Duration.ofMillis(1))).isTrue();
@@ -158,7 +158,7 @@ class SlowClientsTest extends ChannelFixture {
         EmbeddedChannel socket = new EmbeddedChannel(new FullSocket());
         socket.config().setWriteBufferWaterMark(ClientOutput.ROOM);
         InboundBody none = new InboundBody(0, true, false, 1, CONFIG.bodyTimeout(), new Ignored(), new BodyMemory(1 << 20));
-        OutboundResponse response = new OutboundResponse(socket, none, false, true, () -> Instant.EPOCH, Duration.ofMillis(50));
+        OutboundResponse response = new OutboundResponse(socket, none, false, () -> true, () -> Instant.EPOCH, Duration.ofMillis(50));
         response.begin(200, 64 << 20);
         int cells = 0;
         while (response.awaitRoom(Duration.ofMillis(1))) {

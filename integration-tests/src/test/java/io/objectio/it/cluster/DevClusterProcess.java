@@ -131,8 +131,13 @@ public final class DevClusterProcess implements AutoCloseable {
 
     /** One that asks each thing once. */
     public S3Client clientWithoutRetries(int gateway) throws IOException {
+        return clientWithoutRetries(endpoints.get(gateway));
+    }
+
+    /** The same, for what stands before the gateways. */
+    public S3Client clientWithoutRetries(URI endpoint) throws IOException {
         Credentials keys = keys();
-        return Clients.once(endpoints.get(gateway), keys.accessKey(), keys.secretKey(), Duration.ofSeconds(60));
+        return Clients.once(endpoint, keys.accessKey(), keys.secretKey(), Duration.ofSeconds(60));
     }
 
     private Credentials keys() throws IOException {

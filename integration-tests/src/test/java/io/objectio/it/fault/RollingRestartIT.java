@@ -52,6 +52,18 @@ class RollingRestartIT {
         }
     }
 
+    @Test
+    @DisplayName("S60: gateways behind a balancer are restarted under load, and no request needs a second try")
+    void aGatewayThatStopsLetsItsClientsGoFirst() throws Exception {
+        try (DevClusterProcess cluster = DevClusterProcess.start(directory.resolve("cluster"), 2, "--meta", "1", "--osd", "3");
+                Balancer balancer = new Balancer(cluster.endpoints());
+                S3Client client = cluster.clientWithoutRetries(balancer.endpoint())) {
+            client.createBucket(request -> request.bucket(RememberingLoad.BUCKET));
+            List<String> gateways = List.of("gateway1", "gateway2", "gateway1", "gateway2");
+            new RememberingLoad().runDuring(client, CompletableFuture.runAsync(() -> restart(cluster, gateways)), () -> refusals(cluster));
+        }
+    }
+
     /** The logs go with the folder. */
     private static String refusals(DevClusterProcess cluster) {
         return Stream.of("gateway1", "gateway2").flatMap(node -> linesOf(cluster.data().resolve(node).resolve("log")).stream())
