@@ -26,6 +26,7 @@ class StoppingTest {
 
     private final CountDownLatch slowBegan = new CountDownLatch(1);
     private final CountDownLatch slowMayEnd = new CountDownLatch(1);
+    private final CountDownLatch earlyMayEnd = new CountDownLatch(1);
     private final CountDownLatch largeSent = new CountDownLatch(1);
     private final HttpServer server = new HttpServer(HttpConfig.defaults("127.0.0.1", 0), Optional.empty(), new RequestHandler() {
         @Override
@@ -38,6 +39,9 @@ class StoppingTest {
             response.send(200, new byte[large ? LARGE_BYTES : 0]);
             if (large) {
                 largeSent.countDown();
+            }
+            if (request.rawPath().equals("/early")) {
+                earlyMayEnd.await();
             }
         }
 
@@ -82,6 +86,24 @@ class StoppingTest {
 
             slowMayEnd.countDown();
             assertThat(head(busy)).startsWith("HTTP/1.1 200").contains("Connection: close");
+            closed.join();
+        }
+    }
+
+    @Test
+    void aConnectionWhoseAnswerBeganBeforeTheStopIsClosedBehindIt() throws Exception {
+        try (Socket early = asking("/early"); Socket busy = asking("/slow"); Socket idle = asking("/")) {
+            head(idle);
+            assertThat(head(early)).doesNotContain("Connection: close");
+            slowBegan.await();
+            CompletableFuture<Void> closed = stopping(server::close);
+            assertThat(idle.getInputStream().read()).isEqualTo(-1);
+
+            earlyMayEnd.countDown();
+
+            assertThat(early.getInputStream().read()).isEqualTo(-1);
+            slowMayEnd.countDown();
+            assertThat(head(busy)).startsWith("HTTP/1.1 200");
             closed.join();
         }
     }
