@@ -37,13 +37,28 @@ class HandOverTest {
     void whoLeadsAfterwardsDecidesTheAnswer() {
         assertThat(handOver(1, Optional.of("meta2"))).isEqualTo(new GroupChanged(true, "meta2 leads"));
         assertThat(handOver(1, Optional.of("meta3"))).asString().contains("false", "meta3 leads");
-        assertThat(handOver(1, Optional.empty())).isEqualTo(failure);
+        assertThat(handOver(1, Optional.empty())).asString().contains("INDETERMINATE", "has not heard who does");
     }
 
     @Test
     void aHandOverThatTimedOutIsNotTriedAgain() {
         failure = new MetaResponse.Failed(MetaError.INDETERMINATE, "TIMED_OUT");
 
-        assertThat(handOver(1, Optional.of("meta1"))).isEqualTo(failure);
+        assertThat(handOver(1, Optional.of("meta1"))).asString().contains("false", "meta2 has not taken over, and meta1 leads");
+        assertThat(tries).isEqualTo(1);
+    }
+
+    @Test
+    void aHandOverThatTimedOutAndTookPlaceIsNoFailure() {
+        failure = new MetaResponse.Failed(MetaError.INDETERMINATE, "TIMED_OUT");
+
+        assertThat(handOver(1, Optional.of("meta2"))).isEqualTo(new GroupChanged(true, "meta2 leads"));
+    }
+
+    @Test
+    void aRefusalStandsWhoeverLeads() {
+        failure = new MetaResponse.Failed(MetaError.NOT_LEADER, "meta3 leads");
+
+        assertThat(handOver(1, Optional.of("meta3"))).isEqualTo(failure);
     }
 }
