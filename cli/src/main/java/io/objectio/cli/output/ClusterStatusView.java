@@ -31,7 +31,7 @@ public record ClusterStatusView(AdminResponse.ClusterStatus status) implements V
         Tone tone = urgent ? Tone.BAD : problems.isEmpty() ? Tone.GOOD : Tone.WARN;
         String word = urgent ? "RED" : problems.isEmpty() ? "GREEN" : "YELLOW";
         return (colour ? tone.paint(word) : word) + (urgent
-                ? ", clients feel it: see below"
+                ? ", clients " + (problems.stream().anyMatch(one -> one.surelyFelt(status)) ? "" : "may ") + "feel it: see below"
                 : problems.isEmpty()
                         ? ", all is well"
                         : ", everything can be read and written; "

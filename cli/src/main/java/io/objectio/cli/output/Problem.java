@@ -96,7 +96,15 @@ record Problem(boolean urgent, String what, String next) {
                 "None of the " + status.alarms().silent().size() + " OSDs that are UP answers the metadata leader"
                         + status.meta().leader().map(leader -> ", " + leader).orElse("")
                         + ": unless the fault is the leader's own, nothing can be read or written.",
-                "see whether they run; if clients are served, look at the leader's log, routes and limit of open files, and until then: objectio-cli meta transfer-leader");
+                "see whether they run; if clients are served, look at the leader's log, routes and limit of open files"
+                        + (status.meta().members().stream().anyMatch(member -> member.healthy() && !member.leader())
+                                ? ", and until then: objectio-cli meta transfer-leader"
+                                : ""));
+    }
+
+    /** Urgent, and not only by the word of a leader that may be at fault itself. */
+    boolean surelyFelt(ClusterStatus status) {
+        return urgent && !equals(noOsdAnswers(status));
     }
 
     /** Redundancy is counted by blobs and their owners, so a large object counts once for each of its parts. */

@@ -252,8 +252,11 @@ class ClusterStatusTest {
         List<OsdId> all = allUp().stream().map(AdminResponse.Osd::id).toList();
 
         assertThat(statusWith(new AdminResponse.Alarms(all, false, 0, Optional.empty(), List.of()))).isEqualTo(8);
-        assertThat(console.out).contains("RED", "None of the 4 OSDs that are UP answers the metadata leader, meta1:", "transfer-leader")
+        assertThat(console.out).contains("RED, clients may feel it", "None of the 4 OSDs that are UP answers the metadata leader, meta1:",
+                "transfer-leader")
                 .doesNotContain("Writes are refused", "fallen silent");
+        statusWith(new AdminResponse.Alarms(all, true, 0, Optional.empty(), List.of()));
+        assertThat(console.out).as("without a gateway").contains("RED, clients feel it");
         statusWith(new AdminResponse.Alarms(all.subList(0, 3), false, 0, Optional.empty(), List.of()));
         assertThat(console.out).contains("Writes are refused: 2 disks", "osd3 has fallen silent");
         statusWith(new AdminResponse.Alarms(all, false, 0, Optional.empty(), List.of()), eightDisks(DiskState.HEALTHY).subList(0, 4));
@@ -316,6 +319,11 @@ class ClusterStatusTest {
         assertThat(status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), alone, 16, 16, 0, 3, 1234, 1000,
                 well.missing(), 0, false, Optional.empty(), false, 0, 0, Map.of(), AdminResponse.Alarms.NONE))).isZero();
         assertThat(console.out).contains("Note:       The metadata has 1 node and stops with the loss of one");
+
+        List<OsdId> all = well.osds().stream().map(AdminResponse.Osd::id).toList();
+        status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), alone, 16, 16, 0, 3, 1234, 1000, well.missing(), 0, false,
+                Optional.empty(), false, 0, 0, Map.of(), new AdminResponse.Alarms(all, false, 0, Optional.empty(), List.of())));
+        assertThat(console.out).as("nobody else could lead").contains("None of the 4 OSDs").doesNotContain("transfer-leader");
     }
 
     @Test
