@@ -5,7 +5,7 @@
   <parent><groupId>io.objectio</groupId><artifactId>objectio</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>meta</artifactId>
   <properties>
-    <objectio.testClasses>3</objectio.testClasses>
+    <objectio.testClasses>6</objectio.testClasses>
   </properties>
   <dependencies>
     <dependency><groupId>io.objectio</groupId><artifactId>common</artifactId></dependency>

@@ -41,10 +41,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three metadata nodes in one process: the leader goes, the rest go on, and all end with the same state. S38, S40, R14. */
+@Order(1)
 class MetaGroupTest {
     @TempDir
     Path directory;
