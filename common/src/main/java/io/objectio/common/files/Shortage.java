@@ -10,6 +10,7 @@ public enum Shortage {
     /** EMFILE and ENFILE. */
     DESCRIPTORS("too many open files");
 
+    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
     private final List<String> texts;
 
     Shortage(String... texts) { this.texts = List.of(texts); }

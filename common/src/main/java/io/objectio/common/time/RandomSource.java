@@ -40,7 +40,7 @@ public interface RandomSource {
             @Override
             public long nextLong() { return random.nextLong(); }
 
-            /** Tests ask for gigabytes, and each number of a Random is an atomic operation. */
+            // Tests ask for gigabytes, and each number of a Random is an atomic operation.
             @Override
             public byte[] bytes(int count) {
                 byte[] bytes = new byte[count];

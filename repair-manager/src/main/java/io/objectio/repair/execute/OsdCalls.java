@@ -25,6 +25,7 @@ final class OsdCalls implements Rpc {
     OsdCalls(Rpc rpc) { this.rpc = rpc; }
 
     @Override
+    @SuppressWarnings("CollectionUndefinedEquality") // each call is itself and no other
     public CompletableFuture<Message> call(String address, Message request, Duration deadline) {
         CompletableFuture<Message> result = new CompletableFuture<>();
         open.put(result, ((OsdRequest) request).disk());
