@@ -180,7 +180,7 @@ final class MetadataCopies implements AutoCloseable {
         if (!copy.making().isDone() || (away.contains(disk) && !Files.isDirectory(folder))) {
             return false;
         }
-        if (last.isPresent() && copy.has(last.get()) && copy.maker().isScrubbed() && Files.isDirectory(folder)) {
+        if (last.isPresent() && copy.has(last.get()) && copy.maker().isScrubbed() && copy.maker().stillEndsAt(folder, last.get())) {
             return true;
         }
         Future<LogPosition> making = threads.submit(() -> {

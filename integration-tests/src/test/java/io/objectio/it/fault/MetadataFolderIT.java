@@ -3,6 +3,7 @@ package io.objectio.it.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.files.Trees;
 import io.objectio.it.cluster.Clients;
 import io.objectio.it.cluster.OperatorCli;
@@ -10,7 +11,9 @@ import io.objectio.it.cluster.StandaloneProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +67,7 @@ class MetadataFolderIT {
         }
         try (StandaloneProcess store = StandaloneProcess.start(folder.resolve("data"))) {
             List<Path> copies = IntStream.rangeClosed(2, 8).mapToObj(i -> store.data().resolve("disk" + i).resolve("metadata")).toList();
+            awaitIdle(store);
             store.freeze();
             for (Path copy : copies) {
                 Trees.remove(copy);
@@ -77,6 +81,13 @@ class MetadataFolderIT {
             }
             awaitStatus(store, "GREEN");
         }
+    }
+
+    /** A write would have the copies looked at anyway. The name of a link says where the log ends. */
+    private static void awaitIdle(StandaloneProcess store) {
+        Set<List<Path>> seen = new HashSet<>();
+        await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(10))
+                .until(() -> !seen.add(FileLookup.list(store.data().resolve("meta/raft"))));
     }
 
     private static void awaitStatus(StandaloneProcess store, String... words) {

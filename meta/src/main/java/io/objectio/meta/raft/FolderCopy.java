@@ -119,6 +119,11 @@ public final class FolderCopy {
         }
     }
 
+    /** Whether the folder is still this group's copy up to that entry, and was not emptied or exchanged. Goes by two names, and opens nothing. */
+    public boolean stillEndsAt(Path copy, LogPosition last) {
+        return Files.isDirectory(copy.resolve(current(group))) && Files.exists(LatestLink.path(copy.resolve(RAFT), last));
+    }
+
     private LogPosition refreshOnce(Path copy) throws IOException {
         refuseOlder();
         Path log = copy.resolve(current(group));

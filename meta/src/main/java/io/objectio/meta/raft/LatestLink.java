@@ -70,5 +70,9 @@ final class LatestLink {
         }
     }
 
-    private Path path(LogPosition position) { return raft.resolve("latest-term-" + position.term() + "-index-" + position.index()); }
+    private Path path(LogPosition position) { return path(raft, position); }
+
+    static Path path(Path raft, LogPosition position) {
+        return raft.resolve("latest-term-" + position.term() + "-index-" + position.index());
+    }
 }

@@ -3,6 +3,7 @@ package io.objectio.meta.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.objectio.common.files.Trees;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.raft.RaftMemberConfig.Begin;
 import java.io.IOException;
@@ -85,6 +86,31 @@ class FolderCopyTest {
         assertThat(FolderCopy.lastOf(member)).isEqualTo(last);
         assertThat(FolderCopy.find(copy())).hasValueSatisfying(found -> assertThat(found.last()).isEqualTo(last));
         assertRestores(41);
+    }
+
+    @Test
+    void aCopyThatWasEmptiedOrExchangedIsNoticedWithoutAWriteAndMadeWhole() throws Exception {
+        try (Members.Member running = Members.startAlone(directory.resolve("member"))) {
+            running.awaitReady();
+            FolderCopy copies = running.raft().folderCopy();
+            put(running, 1);
+            running.raft().checkpoint().get(20, TimeUnit.SECONDS);
+            copies.refresh(copy());
+            Trees.copy(copy(), directory.resolve("older"));
+            put(running, 5);
+            LogPosition last = copies.refresh(copy());
+            assertThat(copies.stillEndsAt(copy(), last)).isTrue();
+
+            Trees.remove(copy());
+            Files.move(directory.resolve("older"), copy());
+            assertThat(copies.stillEndsAt(copy(), last)).as("an older one").isFalse();
+            assertThat(copies.stillEndsAt(copy(), copies.refresh(copy()))).isTrue();
+            assertRestores(6);
+
+            Trees.remove(copy().resolve("raft").resolve(running.raft().self().group().toString()));
+            assertThat(copies.stillEndsAt(copy(), last)).as("without its log").isFalse();
+            assertThat(copies.stillEndsAt(copy(), copies.refresh(copy()))).isTrue();
+        }
     }
 
     @Test
