@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -246,12 +247,11 @@ final class Membership {
                 }
                 Throwable why = failure == null ? reply.getException() : failure;
                 log.info("not done: {} reason={}", what, String.valueOf(why));
-                throw new java.util.concurrent.CompletionException(new ProposalFailed(ProposalFailed.Code.INDETERMINATE,
-                        "could not " + what + ": " + why, Optional.empty()));
+                throw new CompletionException(ChangeFailure.of(what, why));
             });
         } catch (IOException e) {
-            return CompletableFuture.failedFuture(
-                    new ProposalFailed(ProposalFailed.Code.INDETERMINATE, "could not " + what + ": " + e, Optional.empty()));
+            log.info("not begun: {} reason={}", what, e.toString());
+            return CompletableFuture.failedFuture(ChangeFailure.of(what, e));
         }
     }
 
