@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 /** What {@code cluster status} says of that which nodes have told the leader about themselves. */
 final class NoticeProblems {
     private static final int NAMED = 10;
+    /** LimitNOFILE of the units in systemd/. */
+    private static final int UNITS_LIMIT = 65_536;
 
     private NoticeProblems() {}
 
@@ -46,6 +48,12 @@ final class NoticeProblems {
                     "No scrub has read " + Units.counted(disks, "disk") + " of " + one.node() + " whole for half a year (since "
                             + LocalDate.ofInstant(since, ZoneOffset.UTC) + "): rot goes unnoticed there.",
                     "objectio-cli scrub status, scrub start; look at [scrub] in the configuration, or at the cron job");
+            case MetaRequest.DescriptorsRunOut(var open, var limit) -> new Problem(false,
+                    "The process of " + one.node() + " has " + Units.count(open) + " files and sockets open, and may have "
+                            + Units.count(limit)
+                            + ": beyond that it can open no file and no connection.",
+                    "raise LimitNOFILE or ulimit -n; without a restart, as root: prlimit --pid PID --nofile="
+                            + Math.max(UNITS_LIMIT, 2 * limit));
             case MetaRequest.SpaceRunsOut(var free) -> new Problem(false,
                     "Metadata node " + one.node() + " has " + Units.bytes(free) + " free on its disk, and ends when nothing is left.",
                     "make room on that file system, or enlarge it; the node's log names the folder");

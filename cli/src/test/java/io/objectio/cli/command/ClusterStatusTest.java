@@ -306,6 +306,12 @@ class ClusterStatusTest {
     }
 
     @Test
+    void aProcessWhoseDescriptorsRunOutIsNotWell() {
+        assertThat(statusWhere(Role.OSD, "osd1", new MetaRequest.DescriptorsRunOut(1000, 1024))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "osd1 has 1,000 files and sockets open, and may have 1,024", "--nofile=65536");
+    }
+
+    @Test
     void disksThatNoScrubReadsAreNotWell() {
         assertThat(statusWhere(Role.OSD, "osd1", new MetaRequest.NotScrubbed(2, Instant.parse("2026-01-02T03:04:05Z")))).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "2 disks of osd1", "since 2026-01-02)", "scrub start");

@@ -1,8 +1,7 @@
 package io.objectio.gateway.http;
 
+import io.objectio.common.files.OpenFiles;
 import io.objectio.common.ops.LimitedLog;
-import com.sun.management.UnixOperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.concurrent.Semaphore;
 import org.slf4j.LoggerFactory;
 
@@ -25,12 +24,7 @@ final class Admission {
         this.heads = new Semaphore(headBytes);
     }
 
-    static Admission ofThisProcess() {
-        return within(Runtime.getRuntime().maxMemory(),
-                ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                        ? system.getMaxFileDescriptorCount()
-                        : Long.MAX_VALUE);
-    }
+    static Admission ofThisProcess() { return within(Runtime.getRuntime().maxMemory(), OpenFiles.limit()); }
 
     /** The JVM allows as much direct memory as heap, unless it is told otherwise. */
     static Admission within(long heapBytes, long descriptors) {

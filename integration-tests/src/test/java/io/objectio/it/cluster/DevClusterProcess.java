@@ -167,20 +167,27 @@ public final class DevClusterProcess implements AutoCloseable {
 
     /** SIGCONT: it goes on where it was, and knows nothing of what happened meanwhile. */
     public void wake(String node) {
-        signal(node, "-CONT");
+        onProcess(node, "kill", "-CONT");
     }
 
     /** SIGSTOP: its connections stay open and nothing answers, as with a host that lost its power. */
     public void silence(String node) {
-        signal(node, "-STOP");
+        onProcess(node, "kill", "-STOP");
     }
 
-    private void signal(String node, String signal) {
+    /** Its soft limit from now on; what it has open stays so. */
+    public void limitOpenFiles(String node, long most) {
+        onProcess(node, "prlimit", "--nofile=" + most + ":", "--pid");
+    }
+
+    /** Runs a command whose last word is the node's pid. */
+    private void onProcess(String node, String... words) {
         try {
-            String pid = Files.readString(data.resolve(node).resolve("process"), StandardCharsets.UTF_8).split(" ", -1)[0];
-            Process kill = new ProcessBuilder("kill", signal, pid).inheritIO().start();
-            if (kill.waitFor() != 0) {
-                throw new IllegalStateException("kill " + signal + " " + pid + " ended with " + kill.exitValue());
+            List<String> command = new ArrayList<>(List.of(words));
+            command.add(Files.readString(data.resolve(node).resolve("process"), StandardCharsets.UTF_8).split(" ", -1)[0]);
+            Process process = new ProcessBuilder(command).inheritIO().start();
+            if (process.waitFor() != 0) {
+                throw new IllegalStateException(String.join(" ", command) + " ended with " + process.exitValue());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -98,6 +98,10 @@ class ClusterSurvivesIT {
             await("the new leader has heard of osd1's old certificate",
                     () -> OperatorCli.run(data, "cluster", "status").out().contains("The certificate of osd1 is valid until"));
 
+            cluster.limitOpenFiles("osd2", 16);
+            await("an OSD without descriptors says so",
+                    () -> OperatorCli.run(data, "cluster", "status").out().contains("The process of osd2 has"));
+
             cluster.kill("osd2");
             readsEverything(one);
             readsEverything(two);

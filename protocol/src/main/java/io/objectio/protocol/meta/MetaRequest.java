@@ -119,6 +119,9 @@ public sealed interface MetaRequest extends Message {
     /** Of a standalone's sole member: for a minute, fewer disks than wanted have had a copy of its folder that is up to date. */
     record CopiesBehind(int upToDate, int wanted) implements Notice {}
 
+    /** The caller's process has nearly as many files and sockets open as it may. */
+    record DescriptorsRunOut(long open, long limit) implements Notice {}
+
     /** A daemon, as its handshake names it. */
     record Caller(RpcPeer.Role role, String node) {}
 

@@ -16,6 +16,7 @@ import io.objectio.protocol.meta.MetaRequest.CannotCall;
 import io.objectio.protocol.meta.MetaRequest.CertificateEnds;
 import io.objectio.protocol.meta.MetaRequest.CopiesBehind;
 import io.objectio.protocol.meta.MetaRequest.CutFromLeader;
+import io.objectio.protocol.meta.MetaRequest.DescriptorsRunOut;
 import io.objectio.protocol.meta.MetaRequest.GetAccounts;
 import io.objectio.protocol.meta.MetaRequest.GetBucket;
 import io.objectio.protocol.meta.MetaRequest.GetCondemned;
@@ -55,6 +56,7 @@ final class MetaRequestCodec {
             case CutFromLeader _ -> MessageTypes.CUT_FROM_LEADER;
             case MembersClosed _ -> MessageTypes.MEMBERS_CLOSED;
             case CopiesBehind _ -> MessageTypes.COPIES_BEHIND;
+            case DescriptorsRunOut _ -> MessageTypes.DESCRIPTORS_RUN_OUT;
             case NotScrubbed _ -> MessageTypes.NOT_SCRUBBED;
             case SpaceRunsOut _ -> MessageTypes.SPACE_RUNS_OUT;
             case GetBucket _ -> MessageTypes.GET_BUCKET;
@@ -97,6 +99,7 @@ final class MetaRequestCodec {
             case CutFromLeader(var callers) -> out.list(callers, GroupCodecs::putCaller);
             case MembersClosed(var nodes) -> out.list(nodes, FieldWriter::text);
             case CopiesBehind(var upToDate, var wanted) -> out.u8(upToDate).u8(wanted);
+            case DescriptorsRunOut(var open, var limit) -> out.i64(open).i64(limit);
             case GetBucket(var name) -> out.text(name);
             case ListBuckets(var account, var after, var limit) -> out.optional(account, Fields::putAccount)
                     .optional(after, FieldWriter::text).i32(limit);
@@ -166,6 +169,7 @@ final class MetaRequestCodec {
             case MessageTypes.CUT_FROM_LEADER -> Optional.of(new CutFromLeader(in.list(GroupCodecs::getCaller)));
             case MessageTypes.MEMBERS_CLOSED -> Optional.of(new MembersClosed(in.list(FieldReader::text)));
             case MessageTypes.COPIES_BEHIND -> Optional.of(new CopiesBehind(in.u8(), in.u8()));
+            case MessageTypes.DESCRIPTORS_RUN_OUT -> Optional.of(new DescriptorsRunOut(in.i64(), in.i64()));
             case MessageTypes.GET_BUCKET -> Optional.of(new GetBucket(in.text()));
             case MessageTypes.LIST_BUCKETS -> {
                 Optional<AccountId> account = in.optional(Fields::getAccount);

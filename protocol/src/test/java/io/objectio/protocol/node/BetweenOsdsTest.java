@@ -87,7 +87,7 @@ class BetweenOsdsTest {
 
     private NodeProcess start(RpcPeer.Role role, String name) throws Exception {
         ClusterConfig config = new ClusterConfig(new ClusterId(7, 8).toString(), directory.resolve("secret").toString(), "", "", false,
-                List.of());
+                List.of("127.0.0.1:1"));
         List<NodeProcess> started = new ArrayList<>();
         nodes.add(name, NodeProcess.start(config, role, name, 1, node -> {
             started.add(node);
