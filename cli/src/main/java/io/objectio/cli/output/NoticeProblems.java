@@ -27,6 +27,11 @@ final class NoticeProblems {
                     "The metadata leader, " + one.node() + ", hears " + some(nodes)
                             + " in Raft and cannot call there as daemons do: such a node may serve nobody when it leads.",
                     "look at firewall, routes and MTU on the way to its 'advertise' address (port 9101 by default)");
+            case MetaRequest.CannotAskVotes(var nodes) -> new Problem(false,
+                    "Metadata node " + one.node() + " cannot reach " + some(nodes)
+                            + " in Raft, though the leader hears them all: if the leader fails, the others may elect none.",
+                    "look at firewall, routes, MTU and names between those hosts (Raft's port is 9103 by default); the log of " + one.node()
+                            + " has the cause");
             case MetaRequest.CopiesBehind(var upToDate, var wanted) -> new Problem(false,
                     upToDate + " of " + wanted + " copies of the metadata are up to date: "
                             + (upToDate == 0 ? "the names of new objects are in one folder only." : "it survives the loss of fewer disks."),

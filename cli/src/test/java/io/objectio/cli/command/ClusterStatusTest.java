@@ -306,6 +306,12 @@ class ClusterStatusTest {
     }
 
     @Test
+    void followersThatCannotReachEachOtherAreNotWell() {
+        assertThat(statusWhere(Role.META, "meta2", new MetaRequest.CannotAskVotes(List.of("meta3")))).isEqualTo(8);
+        assertThat(console.out).contains("YELLOW", "meta2 cannot reach meta3 in Raft", "the log of meta2");
+    }
+
+    @Test
     void aProcessWhoseDescriptorsRunOutIsNotWell() {
         assertThat(statusWhere(Role.OSD, "osd1", new MetaRequest.DescriptorsRunOut(1000, 1024))).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "osd1 has 1,000 files and sockets open, and may have 1,024", "--nofile=65536");

@@ -102,6 +102,26 @@ class PartitionIT {
     }
 
     @Test
+    @DisplayName("R25: a cut between two followers is told before the leader fails, and does not outlast its mending")
+    void aCutBetweenFollowersIsTold() throws Exception {
+        try (DevClusterProcess cluster = DevClusterProcess.start(directory.resolve("cluster"), 1, "--netns", "--meta", "3", "--osd", "1",
+                "--disks", "6")) {
+            String leader = cluster.leader();
+            String follower = leader.equals("meta1") ? "meta2" : "meta1";
+            String other = third(leader, follower);
+
+            cluster.tell("cut", follower, "--to", other);
+            await().atMost(Duration.ofMinutes(1)).pollInterval(BETWEEN).untilAsserted(
+                    () -> assertThat(OperatorCli.run(cluster.data(), "cluster", "status").out())
+                            .contains(follower + " cannot reach " + other));
+
+            cluster.tell("mend");
+            cluster.kill(leader);
+            await().atMost(Duration.ofSeconds(15)).until(() -> !cluster.leader().equals(leader));
+        }
+    }
+
+    @Test
     @DisplayName("R25: a metadata node that was cut off for half a minute counts again in seconds, not when TCP tries next")
     void aMemberIsBackSoonAfterALongCut() throws Exception {
         try (DevClusterProcess cluster = DevClusterProcess.start(directory.resolve("cluster"), 1, "--netns", "--meta", "3", "--osd", "1",

@@ -61,6 +61,10 @@ final class FollowerInbox {
 
     /** Whoever it was meant for: a vote counts for the one that gave it, and the answer tells a former member that it is out. */
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        if (request.getCandidateTerm() == PeerConnections.PROBE_TERM) {
+            // Of the connection alone: it neither waits for Ratis' lock nor puts an election off.
+            return RequestVoteReplyProto.getDefaultInstance();
+        }
         if (request.getPreVote()) {
             return server.requestVote(request);
         }

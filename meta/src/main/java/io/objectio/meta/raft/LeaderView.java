@@ -93,7 +93,7 @@ final class LeaderView<R> {
         this.hungLogs = new HungLogs(server.getId().toString(), ticker.nanos());
         this.standstill = new Standstill(ticker.nanos());
         this.ledSince = ticker.nanos();
-        this.connections = new PeerConnections(division, timeouts, ticker.nanos());
+        this.connections = new PeerConnections(division, ticker);
     }
 
     PeerConnections connections() { return connections; }
@@ -209,7 +209,7 @@ final class LeaderView<R> {
             proposer.failAll(ProposalFailed.Code.NOT_LEADER, "leadership was lost", leader());
         }
         led = leads;
-        connections.look(leads || leader().isPresent(), ticker.nanos());
+        connections.look(leads);
         unwrittenVote.look(ticker.nanos());
         long applied = machine.state().applied().index();
         long committed = division.getRaftLog().getLastCommittedIndex();

@@ -307,6 +307,11 @@ public final class RaftMember<R> implements AutoCloseable {
         running.ifPresent(now -> now.view().connections().reachedAgain(node));
     }
 
+    /** The nodes that this one, unless it leads, has not reached at their Raft ports for ten seconds. They may simply be away. */
+    public List<String> unreached() {
+        return running.map(now -> now.view().connections().unreached()).orElse(List.of());
+    }
+
     /** Is the state closed for a moment, as a leader's snapshot takes its place? */
     public boolean installs() {
         return running().machine().paused();

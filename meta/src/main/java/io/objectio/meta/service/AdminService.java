@@ -234,14 +234,20 @@ final class AdminService implements AutoCloseable {
 
     Notices notices() { return notices; }
 
-    /** Tells the leader, which this node may be, if its disk fills up. Without a leader or an answer, the next time does. */
-    void tellOfSpace() {
-        metaLog.member().spaceRunningOut().ifPresent(free -> {
-            MetaRequest.Notice notice = new MetaRequest.SpaceRunsOut(free);
-            metaLog.leaderElsewhere().ifPresentOrElse(leader -> {
-                var _ = rpc.call(leader, notice, MetaRequest.Notice.EVERY);
-            }, () -> notices.take(RpcPeer.Role.META, metaLog.member().node().name(), notice));
-        });
+    /** Tells the leader, which this node may be, if its disk fills up or it cannot reach a member. */
+    void tellOfItself() {
+        metaLog.member().spaceRunningOut().ifPresent(free -> tell(new MetaRequest.SpaceRunsOut(free)));
+        List<String> unreached = metaLog.member().unreached();
+        if (!unreached.isEmpty()) {
+            tell(new MetaRequest.CannotAskVotes(unreached));
+        }
+    }
+
+    /** Without a leader or an answer, the next time does. */
+    private void tell(MetaRequest.Notice notice) {
+        metaLog.leaderElsewhere().ifPresentOrElse(leader -> {
+            var _ = rpc.call(leader, notice, MetaRequest.Notice.EVERY);
+        }, () -> notices.take(RpcPeer.Role.META, metaLog.member().node().name(), notice));
     }
 
     private boolean noRepairManager() { return heartbeats.ledForATimeout(ticker.nanos()) && desk.workers() == 0; }

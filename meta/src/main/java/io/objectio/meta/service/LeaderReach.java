@@ -70,6 +70,8 @@ final class LeaderReach {
     /** Every {@link MetaRequest.Notice#EVERY}. The leader does the calling, as its own port may be closed to the followers too. */
     void tick() {
         GroupStatus status = group.get();
+        notices.present(
+                status.members().stream().filter(member -> status.leading() && member.healthy()).map(GroupStatus.Member::node).toList());
         if (!ledLongEnough(status)) {
             return;
         }

@@ -129,7 +129,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     /** Begins the leader's rounds; the member runs already. */
     public void start() {
         timers = List.of(scheduler.repeat(config.tick(), rounds::tick), scheduler.repeat(MemberWatch.PERIOD, this::askMembers),
-                scheduler.repeat(MetaRequest.Notice.EVERY, admin::tellOfSpace), scheduler.repeat(MetaRequest.Notice.EVERY, reach::tick));
+                scheduler.repeat(MetaRequest.Notice.EVERY, admin::tellOfItself), scheduler.repeat(MetaRequest.Notice.EVERY, reach::tick));
         askMembers();
         rounds.soon();
         stateChanged();

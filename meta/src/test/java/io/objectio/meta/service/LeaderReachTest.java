@@ -169,6 +169,25 @@ class LeaderReachTest {
         assertThat(handedTo).containsExactly("meta3");
     }
 
+    private List<MetaRequest.Notice> toldAfter(int time, String from, String unreached) {
+        pass(time, List.of(), List.of());
+        notices.take(Role.META, from, new MetaRequest.CannotAskVotes(List.of(unreached)));
+        return notices.all(_ -> true).stream().map(one -> one.notice()).toList();
+    }
+
+    @Test
+    void namesACutBetweenFollowersButNoMemberThatIsAwayOrJustBack() {
+        GroupStatus.Member back = meta2;
+        meta2 = new GroupStatus.Member("meta2", "b", false, COMMITTED, GroupStatus.SILENT_MILLIS + 1);
+        assertThat(toldAfter(10, "meta3", "meta2")).isEmpty();
+
+        meta2 = back;
+        assertThat(toldAfter(10, "meta3", "meta2")).isEmpty();
+        assertThat(toldAfter(0, "meta2", "meta3")).isEmpty();
+
+        assertThat(toldAfter(15, "meta3", "meta2")).containsExactly(new MetaRequest.CannotAskVotes(List.of("meta2")));
+    }
+
     @Test
     void passesOverAMemberThatIsFarBehind() {
         meta2 = new GroupStatus.Member("meta2", "b", false, COMMITTED / 2, 0);

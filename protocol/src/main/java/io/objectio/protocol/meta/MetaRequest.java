@@ -116,6 +116,11 @@ public sealed interface MetaRequest extends Message {
         public MembersClosed { nodes = List.copyOf(nodes); }
     }
 
+    /** The caller, a follower, has not reached these members at their Raft ports for ten seconds. */
+    record CannotAskVotes(List<String> nodes) implements Notice {
+        public CannotAskVotes { nodes = List.copyOf(nodes); }
+    }
+
     /** Of a standalone's sole member: for a minute, fewer disks than wanted have had a copy of its folder that is up to date. */
     record CopiesBehind(int upToDate, int wanted) implements Notice {}
 

@@ -12,6 +12,7 @@ import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaRequest.ByteRange;
+import io.objectio.protocol.meta.MetaRequest.CannotAskVotes;
 import io.objectio.protocol.meta.MetaRequest.CannotCall;
 import io.objectio.protocol.meta.MetaRequest.CertificateEnds;
 import io.objectio.protocol.meta.MetaRequest.CopiesBehind;
@@ -55,6 +56,7 @@ final class MetaRequestCodec {
             case CannotCall _ -> MessageTypes.CANNOT_CALL;
             case CutFromLeader _ -> MessageTypes.CUT_FROM_LEADER;
             case MembersClosed _ -> MessageTypes.MEMBERS_CLOSED;
+            case CannotAskVotes _ -> MessageTypes.CANNOT_ASK_VOTES;
             case CopiesBehind _ -> MessageTypes.COPIES_BEHIND;
             case DescriptorsRunOut _ -> MessageTypes.DESCRIPTORS_RUN_OUT;
             case NotScrubbed _ -> MessageTypes.NOT_SCRUBBED;
@@ -98,6 +100,7 @@ final class MetaRequestCodec {
             case CannotCall(var osds) -> out.list(osds, Fields::putOsd);
             case CutFromLeader(var callers) -> out.list(callers, GroupCodecs::putCaller);
             case MembersClosed(var nodes) -> out.list(nodes, FieldWriter::text);
+            case CannotAskVotes(var nodes) -> out.list(nodes, FieldWriter::text);
             case CopiesBehind(var upToDate, var wanted) -> out.u8(upToDate).u8(wanted);
             case DescriptorsRunOut(var open, var limit) -> out.i64(open).i64(limit);
             case GetBucket(var name) -> out.text(name);
@@ -168,6 +171,7 @@ final class MetaRequestCodec {
             case MessageTypes.CANNOT_CALL -> Optional.of(new CannotCall(in.list(Fields::getOsd)));
             case MessageTypes.CUT_FROM_LEADER -> Optional.of(new CutFromLeader(in.list(GroupCodecs::getCaller)));
             case MessageTypes.MEMBERS_CLOSED -> Optional.of(new MembersClosed(in.list(FieldReader::text)));
+            case MessageTypes.CANNOT_ASK_VOTES -> Optional.of(new CannotAskVotes(in.list(FieldReader::text)));
             case MessageTypes.COPIES_BEHIND -> Optional.of(new CopiesBehind(in.u8(), in.u8()));
             case MessageTypes.DESCRIPTORS_RUN_OUT -> Optional.of(new DescriptorsRunOut(in.i64(), in.i64()));
             case MessageTypes.GET_BUCKET -> Optional.of(new GetBucket(in.text()));

@@ -309,7 +309,7 @@ final class Samples {
                 new MetaRequest.CutFromLeader(List.of(new MetaRequest.Caller(RpcPeer.Role.GATEWAY, "gateway2"))),
                 new MetaRequest.CannotCall(List.of(OSD.id())), new MetaRequest.HttpsEnds(Instant.ofEpochSecond(9), true),
                 new MetaRequest.MembersClosed(List.of("meta2")), new MetaRequest.CopiesBehind(1, 3),
-                new MetaRequest.DescriptorsRunOut(1000, 1024),
+                new MetaRequest.DescriptorsRunOut(1000, 1024), new MetaRequest.CannotAskVotes(List.of("meta3")),
                 new MetaRequest.WrongBlobRead(Instant.ofEpochSecond(9)),
                 new MetaRequest.GetCallers(), new MetaResponse.CallersAre(List.of(new MetaRequest.Caller(RpcPeer.Role.OSD, "osd2"))),
                 new MetaRequest.GetDamage(), new MetaResponse.DamageIs(Optional.of("000007.sst cannot be read"), Instant.ofEpochMilli(7)),

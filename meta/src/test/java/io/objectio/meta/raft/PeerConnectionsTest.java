@@ -1,0 +1,38 @@
+package io.objectio.meta.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.objectio.common.time.SystemScheduler;
+import io.objectio.meta.raft.Members.Member;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PeerConnectionsTest {
+    @Test
+    @DisplayName("followers know before an election that they would not get each other's votes, and when they would again")
+    void findsACutBetweenTwoFollowers(@TempDir Path root) throws Exception {
+        List<RaftMemberConfig> group = Members.group(root, 3);
+        try (Member one = Members.start(group.get(0));
+                Member two = Members.start(group.get(1));
+                Member three = Members.start(group.get(2));
+                SystemScheduler timer = new SystemScheduler("faults")) {
+            List<Member> all = List.of(one, two, three);
+            Member leader = Members.leader(all);
+            List<Member> followers = all.stream().filter(member -> !member.equals(leader)).toList();
+            Member caller = followers.getFirst();
+            Member deaf = followers.getLast();
+
+            deaf.raft().partition().begin(List.of(caller.raft().node()), Duration.ofHours(1), timer);
+            Members.await("the cut is found", () -> !caller.raft().unreached().isEmpty());
+            assertThat(caller.raft().unreached()).containsExactly(deaf.raft().node().name());
+            assertThat(deaf.raft().unreached()).isEmpty();
+
+            deaf.raft().partition().begin(List.of(), Duration.ofHours(1), timer);
+            Members.await("its end is found", () -> caller.raft().unreached().isEmpty());
+        }
+    }
+}
