@@ -2,12 +2,16 @@ package io.objectio.common.files;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.JarURLConnection;
 import java.net.URL;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +27,7 @@ public final class NativeFolder {
     private NativeFolder() {}
 
     /**
-     * The folder, after the library was unpacked into it if it was not there.
+     * The folder, after the library was unpacked into it if it was not there, or not whole: it is not synced, and a power cut may leave holes.
      *
      * @param library name of the library's file at the root of its jar
      * @param loaded  the name under which it is going to be loaded
@@ -40,10 +44,9 @@ public final class NativeFolder {
             return Optional.empty();
         }
         try {
-            URLConnection connection = packed.openConnection();
             Path file = folder.resolve(loaded);
-            if (!Files.exists(file) || Files.size(file) != connection.getContentLengthLong()) {
-                unpack(connection, folder, file);
+            if (!Files.exists(file) || crc(file.toUri().toURL()) != crc(packed)) {
+                unpack(packed, folder, file);
             }
             return Optional.of(folder);
         } catch (IOException e) {
@@ -52,11 +55,23 @@ public final class NativeFolder {
         }
     }
 
+    /** A jar knows it of each entry. */
+    private static long crc(URL content) throws IOException {
+        URLConnection connection = content.openConnection();
+        if (connection instanceof JarURLConnection jar) {
+            return jar.getJarEntry().getCrc();
+        }
+        try (CheckedInputStream bytes = new CheckedInputStream(connection.getInputStream(), new CRC32())) {
+            bytes.transferTo(OutputStream.nullOutputStream());
+            return bytes.getChecksum().getValue();
+        }
+    }
+
     /** Others may do the same at this moment: each makes a file of its own, and the last to rename wins. */
-    private static void unpack(URLConnection connection, Path folder, Path file) throws IOException {
+    private static void unpack(URL packed, Path folder, Path file) throws IOException {
         Files.createDirectories(folder);
         Path beside = Files.createTempFile(folder, "unpacking", ".tmp");
-        try (InputStream bytes = connection.getInputStream()) {
+        try (InputStream bytes = packed.openStream()) {
             Files.copy(bytes, beside, StandardCopyOption.REPLACE_EXISTING);
             Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,7 +16,7 @@ class NativeFolderTest {
     Path temporary;
 
     @Test
-    void unpacksOnceAndAgainWhenWhatIsThereWasCutShort() throws Exception {
+    void unpacksOnceAndAgainWhenWhatIsThereIsNotWhole() throws Exception {
         Path folder = temporary.resolve("native");
         Path file = folder.resolve("library.so");
 
@@ -23,11 +24,14 @@ class NativeFolderTest {
         byte[] whole = Files.readAllBytes(file);
         assertThat(whole).isNotEmpty();
 
-        byte[] other = whole.clone();
-        other[0]++;
-        Files.write(file, other);
+        FileTime longAgo = FileTime.fromMillis(0);
+        Files.setLastModifiedTime(file, longAgo);
         assertThat(NativeFolder.with(LIBRARY, "library.so", folder)).contains(folder);
-        assertThat(file).as("as long as it should be: not unpacked again").hasBinaryContent(other);
+        assertThat(Files.getLastModifiedTime(file)).as("not unpacked again").isEqualTo(longAgo);
+
+        Files.write(file, new byte[whole.length]);
+        assertThat(NativeFolder.with(LIBRARY, "library.so", folder)).contains(folder);
+        assertThat(file).as("a hole that a power cut left").hasBinaryContent(whole);
 
         Files.write(file, new byte[]{1});
         assertThat(NativeFolder.with(LIBRARY, "library.so", folder)).contains(folder);
