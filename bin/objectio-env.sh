@@ -107,7 +107,7 @@ STORE_FLAGS="$STORE_FLAGS ${OBJECTIO_JVM_OPTS:--Xmx512m}"
 
 # What makes starts shorter by a third: classes stay parsed (JDK's CDS archive, made at the first stop) and native libraries unpacked. The JDK passes
 # over an archive of other jars than these and does not make a new one by itself, so what was made with others is removed.
-class_archive() { # $1: name of the program; prints a flag on each line
+class_archive() { # $1: name of the program, then its arguments; prints a flag on each line
     [ -z "${OBJECTIO_CLASSPATH:-}" ] || return 0
     [ -w "$CLASSPATH_DIR" ] && [ -w "$CLASSPATH_DIR/.." ] || return 0
     archive="$CLASSPATH_DIR/../$1.jsa"
@@ -121,8 +121,20 @@ class_archive() { # $1: name of the program; prints a flag on each line
         done
         printf '%s\n' "$jars" >"$archive.jars"
     fi
-    printf '%s\n' "-Dobjectio.nativeFolder=$libraries" -XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=$archive" \
-        -Xlog:cds=off -Xlog:cds+dynamic=off
+    printf '%s\n' "-Dobjectio.nativeFolder=$libraries"
+    # The JDK does not sync the archive, so a power cut can leave holes in it. Of one without a head it would warn at every start.
+    case $(od -An -tx1 -N4 "$archive" 2>/dev/null) in
+        *[1-9a-f]*) ;;
+        *)
+            rm -f -- "$archive"
+            # The archive holds what one run has loaded, for good.
+            for word; do
+                case $word in -h | --help | -V | --version) return 0 ;; esac
+            done
+            ;;
+    esac
+    # Unless it is told to verify, the JDK runs whatever a damaged archive holds.
+    printf '%s\n' -XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=$archive" -XX:+VerifySharedSpaces -Xlog:cds=off -Xlog:cds+dynamic=off
 }
 
 run_java() { # $1: name of the program, then more flags, its main class and its arguments; this process becomes it
@@ -136,5 +148,5 @@ run_java() { # $1: name of the program, then more flags, its main class and its 
     IFS='
 ' # of all white space only this divides flags: the path of this folder may have blanks
     # shellcheck disable=SC2046
-    exec "$JAVA" $(class_archive "$program") ${TMPDIR:+"-Djava.io.tmpdir=$TMPDIR"} -cp "$CLASSPATH" "$@"
+    exec "$JAVA" $(class_archive "$program" "$@") ${TMPDIR:+"-Djava.io.tmpdir=$TMPDIR"} -cp "$CLASSPATH" "$@"
 }

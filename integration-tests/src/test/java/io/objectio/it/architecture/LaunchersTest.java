@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +42,39 @@ class LaunchersTest {
         assertThat(run(0, home.resolve("bin").resolve(launcher).toString(), "two words", ""))
                 .contains("-XX:SharedArchiveFile=" + home.resolve("lib") + "/../" + launcher + ".jsa")
                 .containsSequence("-cp", home.resolve("lib") + "/*").endsWith("two words", "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--version", "--help"})
+    void aRunThatLoadsHardlyAnyClassDoesNotMakeTheArchive(String word) throws Exception {
+        assertThat(run(0, home.resolve("bin/objectio-cli").toString(), word)).noneMatch(flag -> flag.contains("SharedArchive"));
+    }
+
+    /** With the real Java, which crashed at every start. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4096})
+    void startWithAClassArchiveOfWhichAPowerCutLeftOnlySoManyBytes(int left) throws Exception {
+        Path source = Files.writeString(directory.resolve("CliMain.java"), """
+                package io.objectio.cli;
+                class CliMain { void main() { IO.println("ran"); } }
+                """);
+        String classes = directory.resolve("classes").toString();
+        tool("javac", "-d", classes, source.toString());
+        tool("jar", "--create", "--file", home.resolve("lib/cli.jar").toString(), "-C", classes, ".");
+        String[] cli = {"env", "OBJECTIO_JAVA_HOME=" + System.getProperty("java.home"), home.resolve("bin/objectio-cli").toString()};
+        assertThat(run(0, cli)).containsExactly("ran");
+
+        Path archive = home.resolve("objectio-cli.jsa");
+        byte[] bytes = Files.readAllBytes(archive);
+        Arrays.fill(bytes, left, bytes.length, (byte) 0);
+        Files.delete(archive);
+        Files.write(archive, bytes);
+
+        assertThat(run(0, cli)).containsExactly("ran");
+    }
+
+    private static void tool(String name, String... arguments) {
+        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments)).isZero();
     }
 
     /** The OSD may be between unpacking and loading it. */
