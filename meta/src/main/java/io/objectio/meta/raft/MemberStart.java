@@ -73,6 +73,7 @@ final class MemberStart<R> {
 
     /** Opens the state, judges the log by the guard, and starts Ratis. */
     RunningMember<R> start(MemberFolder folder) throws StartRefused, IOException, InterruptedException {
+        CompletableFuture<Void> earlierElections = earlierElections();
         folder.refuseWithoutSpace();
         RatisExits.register(config.node(), faults);
         Identity self = folder.identity(config, random);
@@ -97,12 +98,12 @@ final class MemberStart<R> {
             GuardKeeper guard = new GuardKeeper(folder.guardFile(), stored, faults, ticker);
             guard.started();
             boolean mayHaveVoted = first ? self.newcomer() : !stored.clean();
-            if (mayHaveVoted && peers.size() != 1) {
-                waitOutForgottenVote();
-            }
+            CompletableFuture<Void> mayVote = mayHaveVoted && peers.size() != 1
+                    ? earlierElections
+                    : CompletableFuture.completedFuture(null);
             LogStateMachine<R> machine = new LogStateMachine<>(config.node().name(), states, state, guard, faults, ready);
             stateTaken = true;
-            return startRaft(folder, self, peers, guard, machine, link);
+            return startRaft(folder, self, peers, guard, machine, link, mayVote);
         } finally {
             if (!stateTaken) {
                 state.close();
@@ -148,17 +149,16 @@ final class MemberStart<R> {
 
     /**
      * After a power cut Ratis may have forgotten a vote, and a node that lost its folder has forgotten all; the election in which it was given
-     * is over by then.
+     * is over when this completes. The folder is locked, so whoever gave it has ended, and the time that the start takes counts.
      */
-    private void waitOutForgottenVote() throws InterruptedException {
+    private CompletableFuture<Void> earlierElections() {
         CompletableFuture<Void> over = new CompletableFuture<>();
         watchThread.schedule(config.timeouts().max().multipliedBy(2), () -> over.complete(null));
-        over.join();
+        return over;
     }
 
     private RunningMember<R> startRaft(MemberFolder folder, Identity self, List<RaftPeer> peers, GuardKeeper guard,
-            LogStateMachine<R> machine,
-            LatestLink link) throws IOException, StartRefused {
+            LogStateMachine<R> machine, LatestLink link, CompletableFuture<Void> mayVote) throws IOException, StartRefused {
         RaftGroupId groupId = RaftGroupId.valueOf(self.group());
         RaftServer server = build(folder, self, groupId, peers, machine);
         boolean started = false;
@@ -184,6 +184,7 @@ final class MemberStart<R> {
                 segment.closes(division.getRaftLog());
                 CacheEviction.end(division.getRaftLog());
             });
+            mayVote.join();
             try {
                 RatisExits.start(server);
             } catch (IOException e) {
