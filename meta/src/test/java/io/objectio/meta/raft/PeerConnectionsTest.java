@@ -1,9 +1,13 @@
 package io.objectio.meta.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.objectio.common.time.SystemScheduler;
 import io.objectio.meta.raft.Members.Member;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +37,19 @@ class PeerConnectionsTest {
 
             deaf.raft().partition().begin(List.of(), Duration.ofHours(1), timer);
             Members.await("its end is found", () -> caller.raft().unreached().isEmpty());
+        }
+    }
+
+    @Test
+    @DisplayName("a connection on which nothing comes back is made anew, which neither Ratis nor gRPC would do")
+    void givesUpASilentConnection(@TempDir Path root) throws Exception {
+        List<RaftMemberConfig> group = Members.group(root, 2);
+        try (ServerSocket silent = new ServerSocket(group.getLast().port(), 0, InetAddress.getLoopbackAddress());
+                Member _ = Members.start(group.getFirst())) {
+            silent.setSoTimeout(20_000);
+            try (Socket _ = silent.accept()) {
+                assertThatCode(() -> silent.accept().close()).as("a second connection").doesNotThrowAnyException();
+            }
         }
     }
 }
