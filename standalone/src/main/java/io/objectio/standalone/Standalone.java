@@ -10,6 +10,7 @@ import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.lifecycle.DaemonProcess;
+import io.objectio.common.lifecycle.Liveness;
 import io.objectio.common.lifecycle.Resources;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.lifecycle.UsualPriority;
@@ -89,6 +90,7 @@ final class Standalone implements DaemonProcess.Service {
         try {
             directory = resources.add("data directory", DataDirectory.open(config));
             scheduler = resources.add("scheduler", new SystemScheduler("scheduler"));
+            resources.<AutoCloseable>add("watch of the scheduler", Liveness.ofThisProcess().watch(scheduler)::cancel);
             roster = new RosterMaker(config, directory, new FileDiskIo(), clock, random).make();
 
             MetadataDisks disks = new MetadataDisks(roster, directory);

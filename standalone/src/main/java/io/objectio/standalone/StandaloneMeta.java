@@ -5,6 +5,7 @@ import io.objectio.common.config.Durations;
 import io.objectio.common.config.HostPort;
 import io.objectio.common.exit.ExitCode;
 import io.objectio.common.id.NodeId;
+import io.objectio.common.lifecycle.Liveness;
 import io.objectio.common.lifecycle.Resources;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
@@ -136,6 +137,7 @@ final class StandaloneMeta implements AutoCloseable {
     /** Nodes prove a secret that is made anew at each start: nobody outside this process has it, so only clients get in. */
     void serveCli(Resources owner) throws StartRefused {
         NettyTransport transport = owner.add("transport", NettyTransport.start(1));
+        owner.<AutoCloseable>add("watch of the transport", Liveness.ofThisProcess().watch(transport.loops())::cancel);
         NettyRpcServer server = owner.add("admin server",
                 new NettyRpcServer(transport, Optional.empty(), true, Identity.node(roster.cluster(), RpcPeer.Role.META, NODE.name()),
                         CredentialLookup.nodesAndClients(random.bytes(SECRET_BYTES),

@@ -2,6 +2,7 @@ package io.objectio.common.lifecycle;
 
 import io.objectio.common.exit.ExitCode;
 import io.objectio.common.exit.Halt;
+import io.objectio.common.time.SystemScheduler;
 import java.io.PrintStream;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -76,11 +77,15 @@ public final class DaemonProcess {
 
     private static ExitCode serve(String program, Starter starter) {
         ExitCode code;
-        try (SystemdNotify systemd = new SystemdNotify(System.getenv()); Service service = starter.start()) {
+        Liveness liveness = Liveness.ofThisProcess();
+        try (SystemdNotify systemd = new SystemdNotify(System.getenv());
+                Service service = starter.start();
+                SystemScheduler looks = new SystemScheduler("liveness")) {
+            looks.repeat(Liveness.PERIOD, liveness::look);
             if (!stopAsked.isDone()) {
                 service.announce(System.out);
                 System.out.flush();
-                systemd.ready();
+                systemd.ready(() -> liveness.obstacles().isEmpty());
             }
             code = awaitStop();
             systemd.stopping();

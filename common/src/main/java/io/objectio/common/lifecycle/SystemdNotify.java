@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,15 +36,19 @@ final class SystemdNotify implements AutoCloseable {
     SystemdNotify(Map<String, String> environment) {
         this.socket = Optional.ofNullable(environment.get("NOTIFY_SOCKET")).filter(path -> !path.isEmpty());
         this.watchdog = socket.isPresent()
-                ? Optional.ofNullable(environment.get("WATCHDOG_USEC")).map(micros -> Duration.ofNanos(Long.parseLong(micros) * 1000 / 2))
+                ? Optional.ofNullable(environment.get("WATCHDOG_USEC")).map(micros -> Duration.ofNanos(Long.parseLong(micros) * 1000 / 4))
                 : Optional.empty();
         this.beats = watchdog.map(_ -> new SystemScheduler("watchdog"));
     }
 
-    /** The service serves; from now on the watchdog hears of it, twice in its time. */
-    void ready() {
+    /** The service serves; from now on the watchdog hears of it while it is alive. Four times in its time, so that one beat left out is not the end. */
+    void ready(BooleanSupplier alive) {
         send("READY=1");
-        beats.ifPresent(scheduler -> scheduler.repeat(watchdog.orElseThrow(), () -> send("WATCHDOG=1")));
+        beats.ifPresent(scheduler -> scheduler.repeat(watchdog.orElseThrow(), () -> {
+            if (alive.getAsBoolean()) {
+                send("WATCHDOG=1");
+            }
+        }));
     }
 
     /** The service has begun to stop. */

@@ -22,6 +22,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.objectio.common.exit.ExitCode;
+import io.objectio.common.lifecycle.Liveness;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
 import java.io.IOException;
@@ -36,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves {@code /health/live}, {@code /health/ready} (200, or 503 with reasons in JSON) and {@code /metrics}. It is not authenticated and
+ * Serves {@code /health/live} (by {@link Liveness}), {@code /health/ready} (200, or 503 with reasons in JSON) and {@code /metrics}. It is not authenticated and
  * therefore listens where the config says, by default on loopback only.
  */
 public final class OpsServer implements AutoCloseable {
@@ -109,10 +110,14 @@ public final class OpsServer implements AutoCloseable {
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
             QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+            List<String> stuck = Liveness.ofThisProcess().obstacles();
             switch (uri.rawPath()) {
-                case "/health/live" -> answer(context, HttpResponseStatus.OK, "text/plain", "alive\n");
+                case "/health/live" -> {
+                    HttpResponseStatus status = stuck.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
+                    answer(context, status, "text/plain", (stuck.isEmpty() ? "alive" : String.join(" ", stuck)) + "\n");
+                }
                 case "/health", "/health/ready" -> {
-                    List<String> obstacles = readiness.obstacles();
+                    List<String> obstacles = stuck.isEmpty() ? readiness.obstacles() : stuck;
                     HttpResponseStatus status = obstacles.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
                     answer(context, status, "application/json", readinessJson(obstacles));
                 }

@@ -11,6 +11,7 @@ import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +31,7 @@ class SystemdNotifyTest {
     }
 
     @Test
-    void saysWhatItIsAskedForAndBeatsInHalfOfTheWatchdogsTime() throws Throwable {
+    void saysWhatItIsAskedForAndBeatsOnlyWhileAlive() throws Throwable {
         String path = directory.resolve("n").toString();
         byte[] name = path.getBytes(StandardCharsets.UTF_8);
         try (Arena arena = Arena.ofConfined()) {
@@ -41,8 +42,16 @@ class SystemdNotifyTest {
             assertThat((int) function("bind", BIND).invokeExact(socket, address, 2 + name.length)).isZero();
 
             try (SystemdNotify notify = new SystemdNotify(Map.of("NOTIFY_SOCKET", path, "WATCHDOG_USEC", "20000"))) {
-                notify.ready();
+                AtomicInteger asked = new AtomicInteger();
+                notify.ready(() -> {
+                    if (asked.incrementAndGet() == 3) {
+                        // A mark between the beats that are left out and those that are due.
+                        notify.stopping();
+                    }
+                    return asked.get() >= 3;
+                });
                 assertThat(receive(arena, socket)).isEqualTo("READY=1");
+                assertThat(receive(arena, socket)).isEqualTo("STOPPING=1");
                 assertThat(receive(arena, socket)).isEqualTo("WATCHDOG=1");
             }
         }
@@ -57,7 +66,7 @@ class SystemdNotifyTest {
     @Test
     void saysNothingWhereNobodyAsked() {
         try (SystemdNotify notify = new SystemdNotify(Map.of())) {
-            notify.ready();
+            notify.ready(() -> true);
             notify.stopping();
         }
     }

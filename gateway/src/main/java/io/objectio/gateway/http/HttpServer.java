@@ -17,9 +17,11 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.objectio.common.lifecycle.Liveness;
 import io.objectio.common.ops.AcceptFailures;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
+import io.objectio.common.time.Scheduler;
 import io.objectio.common.time.Ticker;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -52,6 +54,7 @@ public final class HttpServer implements AutoCloseable {
     private final Shared shared;
     private final Optional<TlsCertificates> tls;
     private final MultiThreadIoEventLoopGroup loops;
+    private final Scheduler.Cancellable watched;
     private final Class<? extends ServerChannel> channelType;
     private @Nullable Channel listener;
 
@@ -67,6 +70,7 @@ public final class HttpServer implements AutoCloseable {
                 ? config.eventLoopThreads()
                 : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         this.loops = new MultiThreadIoEventLoopGroup(loopCount, new DefaultThreadFactory("s3-io", true), io);
+        this.watched = Liveness.ofThisProcess().watch(loops);
         this.channelType = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
@@ -144,6 +148,7 @@ public final class HttpServer implements AutoCloseable {
         // A request's thread ends before a slow client has taken all of its answer.
         awaitEach(channel -> channel.writeAndFlush(Unpooled.EMPTY_BUFFER), deadline);
         shared.channels().forEach(Channel::close);
+        watched.cancel();
         loops.shutdownGracefully(0, GRACE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 

@@ -1,9 +1,11 @@
 package io.objectio.gateway.s3;
 
+import io.objectio.common.lifecycle.Liveness;
 import io.objectio.gateway.http.S3Request;
 import io.objectio.gateway.http.S3Response;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -24,11 +26,19 @@ final class HealthEndpoint {
     }
 
     void answer(S3Request request, S3Response response) throws IOException {
-        Readiness now = LIVE.contains(request.rawPath()) ? Readiness.READY : readiness.get();
+        Readiness now = state(request.rawPath());
         String reasons = now.reasons().stream().map(reason -> "\"" + reason.replace("\\", "\\\\").replace("\"", "\\\"") + "\"")
                 .collect(Collectors.joining(","));
         String json = "{\"status\":\"" + (now.ready() ? "ok" : "unavailable") + "\",\"reasons\":[" + reasons + "]}\n";
         response.headers().set("content-type", "application/json").set("cache-control", "no-store");
         response.send(now.ready() ? 200 : 503, json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Readiness state(String path) {
+        List<String> stuck = Liveness.ofThisProcess().obstacles();
+        if (!stuck.isEmpty()) {
+            return new Readiness(false, stuck);
+        }
+        return LIVE.contains(path) ? Readiness.READY : readiness.get();
     }
 }

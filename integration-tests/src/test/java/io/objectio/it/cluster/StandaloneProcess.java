@@ -111,6 +111,12 @@ public final class StandaloneProcess implements AutoCloseable {
         return serving(ready(new StandaloneProcess(data, "", "auto", withPorts(arguments))));
     }
 
+    /** The same with a port on loopback for a debugger. */
+    public static StandaloneProcess startForDebugger(Path data, int port, String... arguments) throws IOException, InterruptedException {
+        String agent = " -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port;
+        return serving(ready(new StandaloneProcess(data, MORE_FLAGS + agent, CODEC, withPorts(arguments))));
+    }
+
     private static StandaloneProcess serving(StandaloneProcess started) throws IOException, InterruptedException {
         if (started.endpoint.isEmpty()) {
             throw new IOException("the store ended with exit code " + started.exitCode() + ":\n" + started.text());

@@ -8,6 +8,7 @@ import io.objectio.common.exit.ExitCode;
 import io.objectio.common.files.FileErrors;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.DaemonProcess;
+import io.objectio.common.lifecycle.Liveness;
 import io.objectio.common.lifecycle.Resources;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
@@ -102,6 +103,8 @@ public final class NodeProcess {
         this.scheduler = resources.add("scheduler", new SystemScheduler("scheduler"));
         int loops = eventLoops > 0 ? eventLoops : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         this.transport = resources.add("network", NettyTransport.start(loops));
+        resources.<AutoCloseable>add("watch of the scheduler", Liveness.ofThisProcess().watch(scheduler)::cancel);
+        resources.<AutoCloseable>add("watch of the network", Liveness.ofThisProcess().watch(transport.loops())::cancel);
         this.betweenOsds = role == RpcPeer.Role.OSD
                 ? Optional.of(resources.add("network between OSDs", transport.startBackground(loops)))
                 : Optional.empty();

@@ -16,7 +16,9 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.objectio.common.lifecycle.Liveness;
 import io.objectio.common.lifecycle.LowPriority;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -65,6 +67,9 @@ public final class NettyTransport implements AutoCloseable {
     public NettyTransport startBackground(int eventLoops) {
         return new NettyTransport(epoll, eventLoops, LowPriority.threads("rpc-back-"));
     }
+
+    /** For {@link Liveness#watch(Iterable)}. */
+    public Iterable<? extends Executor> loops() { return group; }
 
     EventLoopGroup group() { return group; }
 
