@@ -11,6 +11,7 @@ import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.DaemonProcess;
 import io.objectio.common.lifecycle.ForeignFiles;
 import io.objectio.common.lifecycle.HaltingFaultHandler;
+import io.objectio.common.lifecycle.Liveness;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.SystemScheduler;
@@ -87,6 +88,7 @@ public final class MetaMain {
             }
             node.mayCall(meta::addressesOfALeader, node.resources().add("names", new SystemScheduler("names-ahead")));
             node.scheduler().repeat(LOOK_FOR_REMOVAL, () -> endIfRemoved(meta));
+            Liveness.ofThisProcess().whileStuck(() -> endIfOthersCanLead(meta));
             int generation = meta.generation();
             node.scheduler().repeat(LOOK_FOR_LATER_GROUP,
                     () -> Thread.ofVirtual().start(() -> endIfLeftBehind(config, generation, joining)));
@@ -174,6 +176,15 @@ public final class MetaMain {
             log.error(
                     "this node was taken out of the metadata group and ends; to have it back, start it with --join HOST:PORT of a member");
             Halt.now(ExitCode.REFUSED);
+        }
+    }
+
+    /** Raft keeps a leader whose other threads are stuck, and a hand-over may need one of those. A member that the majority needs stays. */
+    private static void endIfOthersCanLead(MetaNode meta) {
+        int healthyFollowers = meta.healthyMembers().size() - 1;
+        if (healthyFollowers > meta.groupSize() / 2) {
+            log.error("halting cause=this leader has a stuck thread, and the other members can go on without it");
+            Halt.now(ExitCode.FAILED);
         }
     }
 

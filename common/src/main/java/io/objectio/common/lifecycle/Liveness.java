@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -19,18 +20,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notices what only a restart mends (R48): threads in a deadlock, and an event loop or a scheduler that takes up no work. It ends nothing itself: health
- * probes fail and systemd's watchdog hears no more, so whoever supervises the process decides. Threads: any.
+ * probes fail and systemd's watchdog hears no more, so whoever supervises the process decides (decision 0054). Threads: any.
  *
  * <p>It counts looks, not time: a process that was paused as a whole blames none of its threads.
  */
 public final class Liveness {
     private static final Logger log = LoggerFactory.getLogger(Liveness.class);
     private static final Liveness OF_THIS_PROCESS = new Liveness(Deadlocks::threads);
-    static final Duration PERIOD = Duration.ofSeconds(5);
-    static final int LOOKS = 6;
+    static final Duration PERIOD = Duration.ofSeconds(2);
+    /** Twenty seconds: a metadata leader is to be gone before requests are given up and OSDs are DOWN, which takes thirty. */
+    static final int LOOKS = 10;
 
     private final Supplier<Set<Long>> deadlocked;
     private final Set<Loop> loops = ConcurrentHashMap.newKeySet();
+    private final List<Runnable> reactions = new CopyOnWriteArrayList<>();
     /** By the id of a thread, at how many looks in a row it has stood. Of the thread that looks. */
     private Map<Long, Integer> stood = Map.of();
     private volatile boolean stuck;
@@ -58,6 +61,11 @@ public final class Liveness {
         return watch(List.<Executor>of(work -> scheduler.schedule(Duration.ZERO, work)));
     }
 
+    /** The reaction runs at each look that finds a thread stuck, on the thread that looks, for the rest of the process. */
+    public void whileStuck(Runnable reaction) {
+        reactions.add(reaction);
+    }
+
     /** Every {@link #PERIOD}, on a thread that does nothing else. */
     void look() {
         Set<Long> standing = new HashSet<>(deadlocked.get());
@@ -73,7 +81,9 @@ public final class Liveness {
         // Before anything is logged: the log may be what they wait for.
         stuck = stood.values().stream().anyMatch(looks -> looks >= LOOKS);
         standing.stream().filter(thread -> stood.getOrDefault(thread, 0) == LOOKS).forEach(Liveness::report);
-        if (wasStuck && !stuck) {
+        if (stuck) {
+            reactions.forEach(Runnable::run);
+        } else if (wasStuck) {
             log.info("no thread is stuck any more");
         }
     }

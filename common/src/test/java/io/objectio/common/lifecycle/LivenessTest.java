@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -41,9 +42,13 @@ class LivenessTest {
     }
 
     @Test
-    void loopThatNeverRanIsStuck() {
-        look(Liveness.LOOKS);
-        assertThat(liveness.obstacles()).isNotEmpty();
+    void reactsAtEachLookWhileALoopThatNeverRanIsStuck() {
+        AtomicInteger reactions = new AtomicInteger();
+        liveness.whileStuck(reactions::incrementAndGet);
+        look(Liveness.LOOKS + 2);
+        loop.remove().run();
+        look(1);
+        assertThat(reactions).hasValue(3);
     }
 
     @Test

@@ -6,29 +6,35 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.ThreadReference;
-import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
 import io.objectio.common.net.FreePorts;
+import io.objectio.it.cluster.DevClusterProcess;
 import io.objectio.it.cluster.StandaloneProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
 
-/** A debugger holds one thread of a store, as a bug would. Each case waits for half a minute. */
+/** A debugger holds one thread of a store, as a bug would. It takes twenty seconds until that is noticed. */
 @Tag("long")
 class StuckThreadIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Pattern DEBUGGER_PORT = Pattern.compile("dt_socket at address: (\\d+)");
 
     @TempDir
     Path folder;
@@ -43,8 +49,7 @@ class StuckThreadIT {
             URI ops = URI.create("http://127.0.0.1:" + (base + 2));
             List<URI> probes = (name.equals("s3-io") ? List.of(ops) : List.of(ops, store.endpoint())).stream()
                     .flatMap(port -> List.of(port.resolve("/health/live"), port.resolve("/health/ready")).stream()).toList();
-            ThreadReference thread = attach(base + 8).allThreads().stream().filter(one -> one.name().startsWith(name)).findFirst()
-                    .orElseThrow();
+            ThreadReference thread = thread(base + 8, name);
 
             thread.suspend();
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(store.text()).contains("a thread is stuck", "where it stands"));
@@ -63,16 +68,49 @@ class StuckThreadIT {
         }
     }
 
+    @Test
+    @DisplayName("R48: a leader with a stuck thread ends before an OSD is DOWN, unless the majority needs it")
+    void stuckLeaderMakesRoom() throws Exception {
+        try (DevClusterProcess cluster = DevClusterProcess.startAsUsersDo(folder.resolve("cluster"), 1, "--osd", "3",
+                "--jvm-options=-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlogback.configurationFile=logback.xml"
+                        + " -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0");
+                S3Client client = cluster.client(0)) {
+            client.createBucket(request -> request.bucket("photos"));
+            String first = cluster.leader();
+            thread(debuggerPort(cluster, first), "rpc-0").suspend();
+
+            client.putObject(request -> request.bucket("photos").key("one"), RequestBody.fromString("one"));
+            assertThat(log(cluster, first)).contains("halting cause=this leader has a stuck thread").doesNotContain("after=DOWN");
+
+            String second = cluster.leader();
+            thread(debuggerPort(cluster, second), "scheduler").suspend();
+            await().atMost(PATIENCE).until(() -> log(cluster, second).contains("a thread is stuck"));
+            await().during(Duration.ofSeconds(5)).atMost(PATIENCE).until(() -> !log(cluster, second).contains("halting"));
+            assertThat(client.getObjectAsBytes(request -> request.bucket("photos").key("one")).asUtf8String()).isEqualTo("one");
+
+            cluster.start(first);
+            await().atMost(PATIENCE).until(() -> log(cluster, second).contains("halting"));
+        }
+    }
+
+    private static String log(DevClusterProcess cluster, String node) throws Exception {
+        return Files.readString(cluster.data().resolve(node).resolve("log"));
+    }
+
+    private static int debuggerPort(DevClusterProcess cluster, String node) throws Exception {
+        return Integer.parseInt(DEBUGGER_PORT.matcher(log(cluster, node)).results().findFirst().orElseThrow().group(1));
+    }
+
     private static HttpResponse<String> get(HttpClient http, URI probe) throws Exception {
         return http.send(HttpRequest.newBuilder(probe).timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    private static VirtualMachine attach(int port) throws Exception {
+    private static ThreadReference thread(int port, String name) throws Exception {
         AttachingConnector socket = Bootstrap.virtualMachineManager().attachingConnectors().stream()
                 .filter(one -> one.name().equals("com.sun.jdi.SocketAttach")).findFirst().orElseThrow();
         Map<String, Connector.Argument> arguments = socket.defaultArguments();
         requireNonNull(arguments.get("hostname")).setValue("127.0.0.1");
         requireNonNull(arguments.get("port")).setValue(Integer.toString(port));
-        return socket.attach(arguments);
+        return socket.attach(arguments).allThreads().stream().filter(one -> one.name().startsWith(name)).findFirst().orElseThrow();
     }
 }
