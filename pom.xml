@@ -30,7 +30,7 @@
     <objectio.jvm>--enable-native-access=ALL-UNNAMED --add-modules jdk.incubator.vector --sun-misc-unsafe-memory-access=allow</objectio.jvm>
     <!-- Unit tests are over before the optimizing compiler has paid for itself. What measures or computes long says -Dobjectio.unitJvm= -->
     <objectio.unitJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</objectio.unitJvm>
-    <!-- Test classes at one time, in one JVM, as Maven's own (which may be older) reads no class of ours. More than one where tests wait more than they compute; those that last longest have @Order and go first. -->
+    <!-- Test classes at one time, in one JVM. More than one where tests wait more than they compute; those that last longest have @Order and go first. -->
     <objectio.testClasses>1</objectio.testClasses>
     <objectio.parallel>
       junit.jupiter.execution.parallel.enabled = true
@@ -47,21 +47,21 @@
     <objectio.deadCode>-Xep:RemoveUnusedImports:WARN -Xep:UnusedVariable:WARN -Xep:UnusedMethod:WARN -Xep:FutureReturnValueIgnored:WARN</objectio.deadCode>
     <!-- bin/long-tests runs what is tagged so -->
     <objectio.excludedTests>long</objectio.excludedTests>
-    <netty.version>4.2.18.Final</netty.version>
-    <jackson.version>3.1.4</jackson.version>
-    <ratis.version>3.3.0</ratis.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <jackson.version>3.3.1</jackson.version>
+    <ratis.version>3.3.1</ratis.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <prometheus.version>1.9.0</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <jmh.version>1.37</jmh.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
   </properties>
 
   <dependencyManagement>
@@ -91,12 +91,14 @@
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
-      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
+      <!-- No 3.3.1 of it resolves; the interfaces that it implements are the same in both. -->
+      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.3.0</version>
+        <exclusions><exclusion><groupId>org.apache.ratis</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>9.2.1</version>
         <!-- only its expressions are used: no validation annotations -->
         <exclusions><exclusion><groupId>org.glassfish</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>jakarta.el</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-      <dependency><groupId>com.github.oshi</groupId><artifactId>oshi-core</artifactId><version>7.5.0</version></dependency>
+      <dependency><groupId>com.github.oshi</groupId><artifactId>oshi-core</artifactId><version>7.9.2</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId><version>${prometheus.version}</version></dependency>
@@ -108,8 +110,8 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
-      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.0</version></dependency>
-      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>2.56.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.1</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>2.61.10</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.minio</groupId><artifactId>minio</artifactId><version>9.0.4</version></dependency>
       <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp-jvm</artifactId><version>5.5.1</version></dependency>
     </dependencies>
@@ -127,33 +129,31 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
           <configuration><archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive></configuration>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.1</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version>
         <executions><execution><id>tools</id><goals><goal>enforce</goal></goals><configuration><rules>
-          <requireMavenVersion><version>[3.8.7,)</version><message>Maven 3.8.7 or newer is needed.</message></requireMavenVersion>
-          <requireJavaVersion><version>[17,)</version><message>Maven itself must run on Java 17 or newer; the build finds a JDK 25 by itself.</message></requireJavaVersion>
+          <requireMavenVersion><version>[3.10,)</version><message>Maven 3.10 or newer is needed.</message></requireMavenVersion>
+          <requireJavaVersion><version>[25,)</version><message>A JDK 25 or newer is needed: set JAVA_HOME to its folder.</message></requireJavaVersion>
         </rules></configuration></execution></executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version>
-        <executions><execution><goals><goal>select-jdk-toolchain</goal></goals><configuration><version>[25,)</version></configuration></execution></executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
         <configuration>
           <fork>true</fork>
+          <!-- Of the JDK that runs Maven, whatever is on the PATH. -->
+          <executable>${java.home}/bin/javac</executable>
           <maxmem>1024m</maxmem>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -190,7 +190,7 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
         <configuration>
           <!-- Three test classes at a time may each have eight disks in memory: 1 GiB ran out. -->
           <argLine>${objectio.jvm} ${objectio.unitJvm} -Xmx2g -XX:+EnableDynamicAgentLoading</argLine>
@@ -202,7 +202,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version>
         <configuration>
           <!-- Only what runs very often is worth the optimizing compiler here: digests and ciphers of the clients. -->
           <argLine>${objectio.jvm} -Xmx1g "-Djava.io.tmpdir=${java.io.tmpdir}" -XX:+UseSerialGC -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</argLine>
@@ -215,7 +215,7 @@
         <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
+        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
         <configuration>
           <java>
             <eclipse><file>${maven.multiModuleProjectDirectory}/build/eclipse-format.xml</file></eclipse>

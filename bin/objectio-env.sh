@@ -33,18 +33,18 @@ build_if_needed() {
     CLASSPATH_DIR="$OBJECTIO_HOME/standalone/target/lib"
     if [ -e "$CLASSPATH_DIR/.complete" ]; then
         # Not built here: another program may run from these jars.
-        newer=$(find "$OBJECTIO_HOME"/*/src/main -type f -newer "$CLASSPATH_DIR/.complete" 2>/dev/null | head -n 1)
+        newer=$(find "$OBJECTIO_HOME/pom.xml" "$OBJECTIO_HOME"/*/src/main -type f -newer "$CLASSPATH_DIR/.complete" 2>/dev/null | head -n 1)
         [ -z "$newer" ] || echo "objectio: the sources are newer than this build; stop what runs from it, then: mvn -DskipTests package" >&2
         return 0
     fi
     if ! command -v mvn >/dev/null 2>&1; then
-        echo "objectio is not built yet and Maven is not installed. Install Maven 3.8.7 or newer and run this again." >&2
+        echo "objectio is not built yet and Maven is not installed. Install Maven 3.10 or newer and run this again." >&2
         exit 3
     fi
     echo "objectio is not built yet: building it now, once (some minutes at the first time, libraries are downloaded)." >&2
     log="$OBJECTIO_HOME/standalone/target/first-build.log"
     mkdir -p "$OBJECTIO_HOME/standalone/target"
-    if ! (cd "$OBJECTIO_HOME" && mvn --batch-mode --no-transfer-progress -pl standalone -am -DskipTests -Dspotless.check.skip=true package 2>&1) \
+    if ! (cd "$OBJECTIO_HOME" && JAVA_HOME=${JAVA%/bin/java} mvn --batch-mode --no-transfer-progress -pl standalone -am -DskipTests -Dspotless.check.skip=true package 2>&1) \
             | tee "$log" | sed -n 's/^\[INFO\] Building \([a-z-]* .*\)$/  \1/p' >&2 || [ ! -e "$OBJECTIO_HOME/standalone/target/lib/.complete" ]; then
         tail -n 20 "$log" >&2
         echo "The build failed; the whole log is in $log" >&2

@@ -23,11 +23,17 @@
       </plugin>
       <!-- The launchers take target/lib as the class path, and its mark .complete as "there is a build". -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
-        <executions><execution><id>lib-own</id><phase>package</phase><goals><goal>run</goal></goals><configuration><target>
-          <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${project.build.directory}/lib"/>
-          <touch file="${project.build.directory}/lib/.complete"/>
-        </target></configuration></execution></executions>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
+        <executions>
+          <!-- Else a library of an earlier build stays beside its new version, and either may be loaded. -->
+          <execution><id>lib-empty</id><phase>prepare-package</phase><goals><goal>run</goal></goals><configuration><target>
+            <delete dir="${project.build.directory}/lib"/>
+          </target></configuration></execution>
+          <execution><id>lib-own</id><phase>package</phase><goals><goal>run</goal></goals><configuration><target>
+            <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${project.build.directory}/lib"/>
+            <touch file="${project.build.directory}/lib/.complete"/>
+          </target></configuration></execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -127,9 +127,10 @@ class ErasureCodecContractTest {
 
     @Test
     void refusesMemoryOfAClosedArena() {
-        Arena arena = Arena.ofConfined();
-        ByteBuffer gone = arena.allocate(LENGTH).asByteBuffer();
-        arena.close();
+        ByteBuffer gone;
+        try (Arena arena = Arena.ofConfined()) {
+            gone = arena.allocate(LENGTH).asByteBuffer();
+        }
         refuses("closed", () -> codec.encode(data, new ByteBuffer[]{parity[0], gone}, LENGTH));
     }
 

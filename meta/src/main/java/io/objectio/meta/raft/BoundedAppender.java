@@ -18,7 +18,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ratis' appender, with the chunks of a snapshot in a few buffers that take turns. Ratis 3.3.0 keeps each chunk for 24 s, also after its answer, to name it should it time
+ * Ratis' appender, with the chunks of a snapshot in a few buffers that take turns. Ratis 3.3.1 keeps each chunk for 24 s, also after its answer, to name it should it time
  * out: from about 20 MB/s on that is more than the leader's heap. It also sees to a newcomer's appender, which Ratis does not start again after a failure,
  * and to an acknowledgement that was lost. Only the appender's own thread.
  */

@@ -6,7 +6,7 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.util.AwaitToRun;
 
 /**
- * Ratis' thread that drops segments of the log from the heap. The close of Ratis 3.3.0 waits for it while it holds the lock of the log, and waits for ever if that
+ * Ratis' thread that drops segments of the log from the heap. The close of Ratis 3.3.1 waits for it while it holds the lock of the log, and waits for ever if that
  * thread has just asked for the lock. Each new term wakes it, so a leader that hands over and stops is at risk.
  *
  * <p>Ratis offers no way to it but its private field. This class can go with a Ratis that ends the thread before it takes the lock.

@@ -23,7 +23,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Hands what leaders and candidates send to Ratis in an order in which it answers truly. Raft's proofs take a message as one step; Ratis 3.3.0 accepts a batch,
+ * Hands what leaders and candidates send to Ratis in an order in which it answers truly. Raft's proofs take a message as one step; Ratis 3.3.1 accepts a batch,
  * puts it into its log later, and judges other messages in between (decision 0024, {@code FollowerTest}).
  *
  * <p>Only the next batch of the same term may follow one that is being written. Any other batch, a vote and a snapshot wait until all are on the disk. Heartbeats and

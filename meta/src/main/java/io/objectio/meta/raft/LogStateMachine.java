@@ -151,7 +151,7 @@ final class LogStateMachine<R> extends BaseStateMachine {
     }
 
     /**
-     * Ratis 3.3.0 can forget a configuration that is in its log, and would count majorities among the members of before. {@link FollowerInbox} prevents that, unless
+     * Ratis 3.3.1 can forget a configuration that is in its log, and would count majorities among the members of before. {@link FollowerInbox} prevents that, unless
      * a heartbeat commits between the two parts of a batch. At a start they are read from the log.
      */
     private void checkMembers(RaftServer server, long index, RaftConfigurationProto committed) {

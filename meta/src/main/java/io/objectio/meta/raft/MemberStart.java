@@ -93,6 +93,7 @@ final class MemberStart<R> {
                         .check();
                 log.info("metadata log checked first={} last={} applied={} guard={} segments={} clean={}", summary.first(), summary.last(),
                         state.applied(), stored.flushed(), summary.segments(), stored.clean());
+                RatisMemberFiles.dropUnusable(folder.groupFolder(self.group()));
                 link.show(summary.last().index() > state.applied().index() ? summary.last() : state.applied());
             }
             GuardKeeper guard = new GuardKeeper(folder.guardFile(), stored, faults, ticker);

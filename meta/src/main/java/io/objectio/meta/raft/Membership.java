@@ -196,7 +196,7 @@ final class Membership {
     }
 
     /**
-     * Ratis 3.3.0 sets no timer for a hand-over that fails as it begins, and forgets to end it: the leader would refuse every write until
+     * Ratis 3.3.1 sets no timer for a hand-over that fails as it begins, and forgets to end it: the leader would refuse every write until
      * the next election, which nothing else would bring about.
      */
     private CompletableFuture<Void> stepDownIfStuck(Throwable failure) {

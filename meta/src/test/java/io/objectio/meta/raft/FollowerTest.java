@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A follower keeps Raft's promises while its disk is slow and messages come twice, late, or for another. Ratis 3.3.0 alone does not: decision 0024. */
+/** A follower keeps Raft's promises while its disk is slow and messages come twice, late, or for another. Ratis 3.3.1 alone does not: decision 0024. */
 @Timeout(60)
 class FollowerTest {
     private static final LogEntryProto FIRST = members(1, 0, 3);

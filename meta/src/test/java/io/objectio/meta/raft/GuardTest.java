@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +108,11 @@ class GuardTest {
                 new Case("raft-meta.conf gone", false, member -> Files.deleteIfExists(Folders.current(member).resolve("raft-meta.conf"))),
                 new Case("raft-meta.conf damaged", false,
                         member -> Files.write(Folders.current(member).resolve("raft-meta.conf"), new byte[]{1, 2, 3})),
+                new Case("raft-meta.conf empty", false,
+                        member -> Files.write(Folders.current(member).resolve("raft-meta.conf"), new byte[0])),
+                new Case("raft-meta.bootstrap empty", false, member -> bootstrapOnly(member, RaftConfigurationProto.newBuilder())),
+                new Case("raft-meta.bootstrap of other members", false, member -> bootstrapOnly(member, RaftConfigurationProto.newBuilder()
+                        .addPeers(GroupPeers.peer(Members.peer("meta2"), "meta2").getRaftPeerProto()))),
                 new Case("open segment gone", true, member -> Files.delete(Folders.openSegment(member))),
                 new Case("open segment cut in the middle", true, member -> cut(Folders.openSegment(member), 0.5)),
                 new Case("open segment cut before the last entry", true, member -> cut(Folders.openSegment(member), 0.99)),
@@ -124,6 +130,12 @@ class GuardTest {
         try (TwinFile file = new TwinFile(member, "identity", 1)) {
             return Identity.decode(file.read().orElseThrow()).group().toString();
         }
+    }
+
+    /** Ratis reads the members that it began with only where it finds no later ones. */
+    private static void bootstrapOnly(Path member, RaftConfigurationProto.Builder members) throws Exception {
+        Files.delete(Folders.current(member).resolve("raft-meta.conf"));
+        Files.write(Folders.current(member).resolve("raft-meta.bootstrap"), members.build().toByteArray());
     }
 
     private static void cut(Path segment, double share) throws IOException {

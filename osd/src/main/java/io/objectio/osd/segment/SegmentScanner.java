@@ -134,6 +134,7 @@ final class SegmentScanner implements AutoCloseable {
         return groupBuffer.slice((int) (record.offset() - bufferedFrom), record.header().recordLength());
     }
 
+    @SuppressWarnings("MustBeClosedChecker") // by the next larger read, or by close
     private ByteBuffer read(long offset, int length) throws DiskIoException {
         if (groupBuffer.capacity() < length) {
             groupMemory.close();

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class OsdCalls implements Rpc {
     private final Rpc rpc;
+    @SuppressWarnings("UndefinedEquals") // each call is itself and no other
     private final Map<CompletableFuture<Message>, DiskId> open = new ConcurrentHashMap<>();
 
     /** The rpc stays the caller's. */
