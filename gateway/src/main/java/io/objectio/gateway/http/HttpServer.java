@@ -12,6 +12,7 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
@@ -65,7 +66,7 @@ public final class HttpServer implements AutoCloseable {
         this.shared = new Shared(config, handler, clock, new RequestIds(random), threads, ConcurrentHashMap.newKeySet(),
                 Admission.ofThisProcess(), new AtomicBoolean());
         boolean epoll = Epoll.isAvailable();
-        IoHandlerFactory io = epoll ? HalfOpenEpoll.factory() : NioIoHandler.newFactory();
+        IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         int loopCount = config.eventLoopThreads() > 0
                 ? config.eventLoopThreads()
                 : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
