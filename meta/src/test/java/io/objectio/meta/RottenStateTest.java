@@ -10,6 +10,7 @@ import io.objectio.common.id.NodeId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.net.FreePorts;
+import io.objectio.meta.store.Compaction;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.Message;
@@ -71,11 +72,10 @@ class RottenStateTest {
         }
     }
 
-    /** RocksDB writes a new table once more at a start, before or after the checkpoint of that start. */
     private void shareTablesWithBothCheckpoints() throws Exception {
-        for (int i = 0; i < 3; i++) {
-            start().close();
-        }
+        Compaction.finish(directory.resolve("meta/state"));
+        start().close();
+        start().close();
         for (Path table : tables()) {
             assertThat(Files.getAttribute(table, "unix:nlink")).isEqualTo(3);
         }

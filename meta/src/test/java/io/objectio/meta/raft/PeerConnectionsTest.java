@@ -16,19 +16,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PeerConnectionsTest {
+    /** It never stands for election, however busy the machine is: as a leader it would not probe. */
+    private static Member startFollower(Path root, RaftMemberConfig config) throws Exception {
+        return Members
+                .start(Members.config(root, config.self(), config.begin(), new RaftTimeouts(Duration.ofHours(1), Duration.ofHours(2))));
+    }
+
     @Test
     @DisplayName("followers know before an election that they would not get each other's votes, and when they would again")
     void findsACutBetweenTwoFollowers(@TempDir Path root) throws Exception {
         List<RaftMemberConfig> group = Members.group(root, 3);
-        try (Member one = Members.start(group.get(0));
-                Member two = Members.start(group.get(1));
-                Member three = Members.start(group.get(2));
+        try (Member leader = Members.start(group.get(0));
+                Member caller = startFollower(root, group.get(1));
+                Member deaf = startFollower(root, group.get(2));
                 SystemScheduler timer = new SystemScheduler("faults")) {
-            List<Member> all = List.of(one, two, three);
-            Member leader = Members.leader(all);
-            List<Member> followers = all.stream().filter(member -> !member.equals(leader)).toList();
-            Member caller = followers.getFirst();
-            Member deaf = followers.getLast();
+            Members.leader(List.of(leader));
 
             deaf.raft().partition().begin(List.of(caller.raft().node()), Duration.ofHours(1), timer);
             Members.await("the cut is found", () -> !caller.raft().unreached().isEmpty());
