@@ -40,7 +40,7 @@ public record DiskFailView(AdminResponse.DiskFailPlan plan) implements View {
         List<String> lines = new ArrayList<>();
         lines.add("DISK FAIL: plan");
         lines.addAll(Printer.labelled(values));
-        return lines;
+        return List.copyOf(lines);
     }
 
     /** Each object has at most one shard of a blob on the disk, so this is how many shards are missing more. */

@@ -28,7 +28,7 @@ public record DrainsView(AdminResponse.DrainsAre drains) implements View {
         lines.add("Speed: " + drains.pace());
         drains.drains().stream().filter(drain -> drain.left() == 0).forEach(drain -> lines
                 .add("Empty: objectio-cli osd remove " + drain.disk().osd() + " " + drain.disk().path()));
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static long percent(Drain drain) {

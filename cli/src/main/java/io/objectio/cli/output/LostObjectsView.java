@@ -25,7 +25,7 @@ public record LostObjectsView(List<LostObject> objects, boolean more) implements
         if (more) {
             lines.add("... and more: --limit 0 shows all");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     @Override

@@ -33,7 +33,7 @@ public record RebalanceView(AdminResponse.RebalanceIs rebalance) implements View
                     Cell.of(Units.bytes(disk.capacityBytes())), Cell.of(disk.osd().name())));
         }
         lines.addAll(table.lines(colour));
-        return lines;
+        return List.copyOf(lines);
     }
 
     @Override

@@ -42,7 +42,7 @@ public record ReconciledView(boolean dryRun, long blobs, long placed, long objec
         lines.add(dryRun
                 ? "Nothing was changed. To do it: objectio-cli meta reconcile"
                 : "Nothing was deleted. To let removal go on: objectio-cli gc resume");
-        return lines;
+        return List.copyOf(lines);
     }
 
     @Override

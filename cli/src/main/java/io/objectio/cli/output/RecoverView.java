@@ -80,7 +80,7 @@ public record RecoverView(List<Survivor> survivors) implements View {
                     + ". What only they have would be lost: look at them first, if they still exist"
                     + " (ls -la DATA_DIR/raft).");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     @Override

@@ -171,7 +171,7 @@ final class LeaderWork {
                 idle = commands.isEmpty() && RoundRest.settled(map);
             }
         }
-        return commands;
+        return List.copyOf(commands);
     }
 
     /** Carries out what is due, up to so many times. */

@@ -102,7 +102,7 @@ final class OpenFindings {
             }
         }
         awake.addAll(woken);
-        return woken;
+        return List.copyOf(woken);
     }
 
     /** Or on one that has no row any more. */

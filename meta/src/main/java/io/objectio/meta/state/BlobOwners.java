@@ -9,6 +9,7 @@ import io.objectio.meta.store.Rows;
 import io.objectio.protocol.meta.Extent;
 import io.objectio.protocol.wire.Fields;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -73,7 +74,7 @@ final class BlobOwners {
                 owners.add(Fields.getInstance(KeyReader.at(cursor.key(), prefix.length + Long.BYTES)));
             }
         }
-        return owners;
+        return Collections.unmodifiableSet(owners);
     }
 
     /** How many there are: what the blob counts for. */

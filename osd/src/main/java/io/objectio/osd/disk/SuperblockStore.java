@@ -101,36 +101,36 @@ public final class SuperblockStore implements AutoCloseable {
             throw new DiskRefused(Reason.NEWER_FORMAT, "disk " + root + " has format " + newer.getAsInt() + " and this release knows "
                     + Superblock.FORMAT + "; start the newer release");
         }
-        switch (first) {
+        return switch (first) {
             case Decoded.Good(Superblock one) -> {
                 switch (second) {
                     case Decoded.Good(Superblock two) -> {
                         if (one.equals(two)) {
-                            return new SuperblockStore(root, a, b, one, Optional.empty());
+                            yield new SuperblockStore(root, a, b, one, Optional.empty());
                         }
                         if (two.sequence() >= one.sequence()) {
                             String what = "superblock.b has sequence " + two.sequence() + " and superblock.a " + one.sequence()
                                     + ", which no crash can cause; the disk is read-only until a person has looked";
                             log.error("superblock order broken disk={} sequenceA={} sequenceB={}", root, one.sequence(), two.sequence());
-                            return new SuperblockStore(root, a, b, two, Optional.of(what));
+                            yield new SuperblockStore(root, a, b, two, Optional.of(what));
                         }
                         mend(io, root, b, FILE_B, one, "is older, sequence " + two.sequence());
                     }
                     case Decoded.Bad(String why) -> mend(io, root, b, FILE_B, one, why);
                     case Decoded.Newer(_) -> throw new IllegalStateException("handled before");
                 }
-                return new SuperblockStore(root, a, b, one, Optional.empty());
+                yield new SuperblockStore(root, a, b, one, Optional.empty());
             }
             case Decoded.Bad(String why) -> {
                 if (second instanceof Decoded.Good(Superblock two)) {
                     mend(io, root, a, FILE_A, two, why);
-                    return new SuperblockStore(root, a, b, two, Optional.empty());
+                    yield new SuperblockStore(root, a, b, two, Optional.empty());
                 }
                 throw new DiskRefused(Reason.SUPERBLOCK_LOST, "disk " + root + ": both superblocks are bad: a " + why + ", b "
                         + (second instanceof Decoded.Bad(String whyB) ? whyB : "") + "; its shards are rebuilt on other disks");
             }
             case Decoded.Newer(_) -> throw new IllegalStateException("handled before");
-        }
+        };
     }
 
     private static OptionalInt newerFormat(Decoded... copies) {

@@ -170,7 +170,7 @@ final class SmallShardsReader {
                     unknown.add(shards.get(i));
                 }
             }
-            return unknown;
+            return Set.copyOf(unknown);
         } catch (IndexException e) {
             log.debug("the shards have to be looked at", e);
             return Set.of();

@@ -22,6 +22,7 @@ import io.objectio.repair.plan.BlobPlan;
 import io.objectio.repair.plan.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -156,7 +157,7 @@ final class Rebuilding {
                 }
             });
         }
-        return lacking;
+        return Collections.unmodifiableMap(lacking);
     }
 
     /** makers: by the first target. */
