@@ -22,7 +22,7 @@ import io.objectio.protocol.client.MetaChannel;
 import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
-import io.objectio.protocol.node.OpenFilesNotice;
+import io.objectio.protocol.node.ProcessNotices;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcPeer;
 import io.objectio.protocol.rpc.handshake.CredentialLookup;
@@ -104,7 +104,7 @@ final class StandaloneMeta implements AutoCloseable {
     void start() throws StartRefused, IOException, InterruptedException {
         refuseRaftPortsInUse();
         members.start();
-        scheduler.repeat(MetaRequest.Notice.EVERY, new OpenFilesNotice(new MetaChannel(rpc, addresses())));
+        ProcessNotices.start(new MetaChannel(rpc, addresses()), resources);
     }
 
     /** From when on the store is remembered as made: a copy must not bring it back as one that is not. */

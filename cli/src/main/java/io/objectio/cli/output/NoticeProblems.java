@@ -9,6 +9,7 @@ import io.objectio.protocol.rpc.RpcPeer.Role;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What {@code cluster status} says of that which nodes have told the leader about themselves. */
@@ -19,8 +20,16 @@ final class NoticeProblems {
 
     private NoticeProblems() {}
 
-    static List<Problem> of(ClusterStatus status) {
-        return status.alarms().notices().stream().map(one -> switch (one.notice()) {
+    static List<Problem> of(ClusterStatus status) { return status.alarms().notices().stream().map(one -> of(one, status)).toList(); }
+
+    /** Those of {@link #of(ClusterStatus)} that may be the cause of any other. */
+    static List<Problem> causes(ClusterStatus status) {
+        return status.alarms().notices().stream().filter(one -> one.notice() instanceof MetaRequest.ThreadsStuck)
+                .map(one -> of(one, status)).toList();
+    }
+
+    private static Problem of(Noticed one, ClusterStatus status) {
+        return switch (one.notice()) {
             case MetaRequest.CannotCall(var osds) -> cutOff(one, osds, status);
             case MetaRequest.CutFromLeader(var callers) -> cutFromLeader(one.node(), callers);
             case MetaRequest.MembersClosed(var nodes) -> new Problem(false,
@@ -54,15 +63,29 @@ final class NoticeProblems {
                             + LocalDate.ofInstant(since, ZoneOffset.UTC) + "): rot goes unnoticed there.",
                     "objectio-cli scrub status, scrub start; look at [scrub] in the configuration, or at the cron job");
             case MetaRequest.DescriptorsRunOut(var open, var limit) -> new Problem(false,
-                    "The process of " + one.node() + " has " + Units.count(open) + " files and sockets open, and may have "
+                    process(one, status) + " has " + Units.count(open) + " files and sockets open, and may have "
                             + Units.count(limit)
                             + ": beyond that it can open no file and no connection.",
                     "raise LimitNOFILE or ulimit -n; without a restart, as root: prlimit --pid PID --nofile="
                             + Math.max(UNITS_LIMIT, 2 * limit));
+            case MetaRequest.ThreadsStuck(var threads) -> new Problem(clientsNeed(one, status),
+                    process(one, status) + " has " + Units.counted(threads.size(), "stuck thread") + " (" + some(threads)
+                            + "): requests or repairs may hang there.",
+                    "restart that process, and report what its log has under 'a thread is stuck'");
             case MetaRequest.SpaceRunsOut(var free) -> new Problem(false,
                     "Metadata node " + one.node() + " has " + Units.bytes(free) + " free on its disk, and ends when nothing is left.",
                     "make room on that file system, or enlarge it; the node's log names the folder");
-        }).toList();
+        };
+    }
+
+    /** They do without one OSD, one follower and the repair manager. */
+    private static boolean clientsNeed(Noticed teller, ClusterStatus status) {
+        return teller.role() == Role.GATEWAY || Problem.isStandalone(status)
+                || (teller.role() == Role.META && status.meta().leader().equals(Optional.of(teller.node())));
+    }
+
+    private static String process(Noticed teller, ClusterStatus status) {
+        return Problem.isStandalone(status) ? "The store's process" : "The process of " + teller.node();
     }
 
     private static Problem cutOff(Noticed caller, List<OsdId> osds, ClusterStatus status) {

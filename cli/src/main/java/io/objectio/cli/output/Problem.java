@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 record Problem(boolean urgent, String what, String next) {
     private static final int SHARDS = 6;
     static final int SHARDS_TO_WRITE = 5;
+    private static final String OSD_OF_STANDALONE = "after test fail-osd it comes back by itself; else look at the store's log, and restart the store";
 
-    /** All that the status shows, the urgent ones first. */
+    /** All that the status shows, in this order: what may be the cause of the rest, what is urgent, the others. */
     static List<Problem> of(ClusterStatus status) {
         List<Problem> problems = new ArrayList<>();
         lost(status).ifPresent(problems::add);
@@ -31,7 +32,8 @@ record Problem(boolean urgent, String what, String next) {
             problems.add(noOsdAnswers(status));
         } else {
             writes(status).ifPresent(problems::add);
-            status.osds().stream().filter(osd -> status.alarms().silent().contains(osd.id())).map(Problem::silent).forEach(problems::add);
+            status.osds().stream().filter(osd -> status.alarms().silent().contains(osd.id())).map(osd -> silent(osd, status))
+                    .forEach(problems::add);
         }
         metadata(status.meta(), isStandalone(status), problems);
         alarms(status, problems);
@@ -57,7 +59,8 @@ record Problem(boolean urgent, String what, String next) {
         status.removalStopped().ifPresent(why -> problems.add(new Problem(false,
                 "Nothing is removed, and deleted objects keep their space: " + why + ".",
                 "objectio-cli gc status; unless it is a clock, and where verify --full finds nothing wrong: objectio-cli gc resume")));
-        problems.sort(Comparator.comparing(problem -> !problem.urgent()));
+        List<Problem> causes = NoticeProblems.causes(status);
+        problems.sort(Comparator.comparing((Problem problem) -> !causes.contains(problem)).thenComparing(problem -> !problem.urgent()));
         return problems;
     }
 
@@ -77,12 +80,14 @@ record Problem(boolean urgent, String what, String next) {
         problems.addAll(NoticeProblems.of(status));
     }
 
-    private static Problem silent(Osd osd) {
+    private static Problem silent(Osd osd, ClusterStatus status) {
         return new Problem(false,
                 osd.id() + " has fallen silent at " + osd.address()
                         + "; until its heartbeats stay away and it is DOWN, its shards count as there.",
-                "stop nothing else; see whether it runs (systemctl status objectio-osd@" + osd.id()
-                        + "), and whether others can call that address");
+                isStandalone(status)
+                        ? OSD_OF_STANDALONE
+                        : "stop nothing else; see whether it runs (systemctl status objectio-osd@" + osd.id()
+                                + "), and whether others can call that address");
     }
 
     private static boolean allSilent(ClusterStatus status) {
@@ -102,9 +107,9 @@ record Problem(boolean urgent, String what, String next) {
                                 : ""));
     }
 
-    /** Urgent, and not only by the word of a leader that may be at fault itself. */
+    /** Urgent, and not only by the word of a leader that may be at fault itself, or for a stuck thread that clients may not need. */
     boolean surelyFelt(ClusterStatus status) {
-        return urgent && !equals(noOsdAnswers(status));
+        return urgent && !equals(noOsdAnswers(status)) && !NoticeProblems.causes(status).contains(this);
     }
 
     /** Redundancy is counted by blobs and their owners, so a large object counts once for each of its parts. */
@@ -154,7 +159,7 @@ record Problem(boolean urgent, String what, String next) {
     }
 
     /** Its OSDs have no address outside its process. */
-    private static boolean isStandalone(ClusterStatus status) {
+    static boolean isStandalone(ClusterStatus status) {
         return status.osds().stream().anyMatch(osd -> osd.address().startsWith(MemoryNetwork.SCHEME));
     }
 
@@ -200,9 +205,11 @@ record Problem(boolean urgent, String what, String next) {
     private static Problem down(Osd osd, ClusterStatus status) {
         return new Problem(false,
                 osd.id() + " is DOWN with " + Units.counted(osd.disks(), "disk") + ", last seen " + OsdListView.lastSeen(osd) + ".",
-                "start it again (systemctl start objectio-osd@" + osd.id()
-                        + "); if it never comes back, its shards are made anew " + whenRepaired(status)
-                        + ": repair status, then osd remove " + osd.id());
+                isStandalone(status)
+                        ? OSD_OF_STANDALONE
+                        : "start it again (systemctl start objectio-osd@" + osd.id()
+                                + "); if it never comes back, its shards are made anew " + whenRepaired(status)
+                                + ": repair status, then osd remove " + osd.id());
     }
 
     private static String whenRepaired(ClusterStatus status) {

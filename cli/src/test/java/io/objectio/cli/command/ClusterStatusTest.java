@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("cluster status, to the character")
@@ -73,6 +74,15 @@ class ClusterStatusTest {
         AdminResponse.Osd inside = new AdminResponse.Osd(new OsdId("osd1"), "local:osd1", OsdState.UP, 8, Optional.of(1L), Optional.of(0L));
         assertThat(status(cluster(List.of(inside), List.of(), false, List.of(1500L, 0L, 0L), 0))).isEqualTo(8);
         assertThat(console.out).contains("meta3 is down", "makes the node anew on another disk").doesNotContain("systemctl");
+    }
+
+    @Test
+    void anOsdOfStandaloneHasNoUnitToBeStarted() {
+        List<AdminResponse.Osd> inside = List.of(
+                new AdminResponse.Osd(new OsdId("osd1"), "local:osd1", OsdState.UP, 2, Optional.of(1L), Optional.of(0L)),
+                new AdminResponse.Osd(new OsdId("osd2"), "local:osd2", OsdState.DOWN, 2, Optional.of(1L), Optional.of(0L)));
+        statusWith(new AdminResponse.Alarms(List.of(new OsdId("osd1")), false, 0, Optional.empty(), List.of()), inside, List.of());
+        assertThat(console.out).contains("osd1 has fallen silent", "osd2 is DOWN", "test fail-osd").doesNotContain("systemctl");
     }
 
     @Test
@@ -230,8 +240,10 @@ class ClusterStatusTest {
 
     private int statusWith(AdminResponse.Alarms alarms) { return statusWith(alarms, eightDisks(DiskState.HEALTHY)); }
 
-    private int statusWith(AdminResponse.Alarms alarms, List<AdminResponse.Disk> disks) {
-        AdminResponse.ClusterStatus well = cluster(allUp(), disks, true, List.of(1500L, 0L, 0L), 0);
+    private int statusWith(AdminResponse.Alarms alarms, List<AdminResponse.Disk> disks) { return statusWith(alarms, allUp(), disks); }
+
+    private int statusWith(AdminResponse.Alarms alarms, List<AdminResponse.Osd> osds, List<AdminResponse.Disk> disks) {
+        AdminResponse.ClusterStatus well = cluster(osds, disks, true, List.of(1500L, 0L, 0L), 0);
         return status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), well.meta(), 16, 16, 0, 3, 1234, 1000,
                 well.missing(), 0, false, Optional.empty(), false, 0, 0, Map.of(), alarms));
     }
@@ -315,6 +327,21 @@ class ClusterStatusTest {
     void aProcessWhoseDescriptorsRunOutIsNotWell() {
         assertThat(statusWhere(Role.OSD, "osd1", new MetaRequest.DescriptorsRunOut(1000, 1024))).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "osd1 has 1,000 files and sockets open, and may have 1,024", "--nofile=65536");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"GATEWAY | gateway1 | RED, clients may feel it", "META | meta1 | RED, clients may feel it",
+            "META | meta2 | YELLOW", "OSD | osd1 | YELLOW", "REPAIR | repair1 | YELLOW"})
+    void aProcessWithAStuckThreadIsNotWell(Role role, String node, String light) {
+        assertThat(statusWhere(role, node, new MetaRequest.ThreadsStuck(List.of("scheduler")))).isEqualTo(8);
+        assertThat(console.out).contains(light, node + " has 1 stuck thread (scheduler)", "restart that process");
+    }
+
+    @Test
+    void aStuckThreadIsToldBeforeWhatItMayHaveCaused() {
+        statusWith(new AdminResponse.Alarms(List.of(), false, 2, Optional.empty(),
+                List.of(new AdminResponse.Noticed(Role.OSD, "osd1", new MetaRequest.ThreadsStuck(List.of("scheduler"))))));
+        assertThat(console.out).containsSubsequence("RED", "1 stuck thread", "A scrub has found");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +37,7 @@ public final class Liveness {
     private final List<Runnable> reactions = new CopyOnWriteArrayList<>();
     /** By the id of a thread, at how many looks in a row it has stood. Of the thread that looks. */
     private Map<Long, Integer> stood = Map.of();
-    private volatile boolean stuck;
+    private volatile List<String> stuck = List.of();
 
     Liveness(Supplier<Set<Long>> deadlocked) { this.deadlocked = deadlocked; }
 
@@ -44,7 +45,12 @@ public final class Liveness {
 
     /** Why the process should be started anew, as a word for probes; empty if it should not. From memory. */
     public List<String> obstacles() {
-        return stuck ? List.of("threads-stuck") : List.of();
+        return stuck.isEmpty() ? List.of() : List.of("threads-stuck");
+    }
+
+    /** The names of the threads that were stuck at the last look, sorted. From memory. */
+    public List<String> stuckThreads() {
+        return stuck;
     }
 
     /** Until the result is cancelled. Each executor has one thread for good, which never waits for a disk or a peer and is not of {@link LowPriority}. */
@@ -77,19 +83,28 @@ public final class Liveness {
             }
         }
         stood = standing.stream().collect(Collectors.toMap(thread -> thread, thread -> stood.getOrDefault(thread, 0) + 1));
-        boolean wasStuck = stuck;
+        boolean wasStuck = !stuck.isEmpty();
         // Before anything is logged: the log may be what they wait for.
-        stuck = stood.values().stream().anyMatch(looks -> looks >= LOOKS);
+        stuck = stood.entrySet().stream().filter(one -> one.getValue() >= LOOKS).map(one -> name(one.getKey())).sorted().toList();
         standing.stream().filter(thread -> stood.getOrDefault(thread, 0) == LOOKS).forEach(Liveness::report);
-        if (stuck) {
+        if (!stuck.isEmpty()) {
             reactions.forEach(Runnable::run);
         } else if (wasStuck) {
             log.info("no thread is stuck any more");
         }
     }
 
+    private static @Nullable ThreadInfo thread(long id, int frames) {
+        return id == Loop.UNKNOWN ? null : ManagementFactory.getThreadMXBean().getThreadInfo(id, frames);
+    }
+
+    private static String name(long id) {
+        ThreadInfo thread = thread(id, 0);
+        return thread == null ? "an event loop" : thread.getThreadName();
+    }
+
     private static void report(long id) {
-        ThreadInfo thread = id == Loop.UNKNOWN ? null : ManagementFactory.getThreadMXBean().getThreadInfo(id, Integer.MAX_VALUE);
+        ThreadInfo thread = thread(id, Integer.MAX_VALUE);
         if (thread == null) {
             log.error("an event loop has no thread, restart this process");
             return;

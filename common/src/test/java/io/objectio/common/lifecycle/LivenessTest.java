@@ -34,6 +34,7 @@ class LivenessTest {
 
         look(1);
         assertThat(liveness.obstacles()).containsExactly("threads-stuck");
+        assertThat(liveness.stuckThreads()).containsExactly(Thread.currentThread().getName());
         assertThat(loop).as("nothing piles up before it").hasSize(1);
 
         loop.remove().run();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** An upgrade, as operations.md has it: each daemon is stopped and started again, one after another, while clients go on. */
+/** A restart of all daemons, as operations.md has it: each daemon is stopped and started again, one after another, while clients go on. */
 @Tag("long")
 class RollingRestartIT {
     @TempDir

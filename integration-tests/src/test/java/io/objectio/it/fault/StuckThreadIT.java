@@ -10,6 +10,7 @@ import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
 import io.objectio.common.net.FreePorts;
 import io.objectio.it.cluster.DevClusterProcess;
+import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.cluster.StandaloneProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -60,6 +61,11 @@ class StuckThreadIT {
                 assertThat(answer.body()).contains("threads-stuck");
             }
 
+            // The other loop is the one that answers the CLI.
+            if (!name.equals("rpc-0")) {
+                awaitStatus(store.data(), "The store's process has 1 stuck thread (" + thread.name() + ")");
+            }
+
             thread.resume();
             for (URI probe : probes) {
                 await().atMost(PATIENCE).until(() -> get(http, probe).statusCode() == 200);
@@ -71,10 +77,7 @@ class StuckThreadIT {
     @Test
     @DisplayName("R48: a leader with a stuck thread ends before an OSD is DOWN, unless the majority needs it")
     void stuckLeaderMakesRoom() throws Exception {
-        try (DevClusterProcess cluster = DevClusterProcess.startAsUsersDo(folder.resolve("cluster"), 1, "--osd", "3",
-                "--jvm-options=-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlogback.configurationFile=logback.xml"
-                        + " -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0");
-                S3Client client = cluster.client(0)) {
+        try (DevClusterProcess cluster = clusterForDebugger(); S3Client client = cluster.client(0)) {
             client.createBucket(request -> request.bucket("photos"));
             String first = cluster.leader();
             thread(debuggerPort(cluster, first), "rpc-0").suspend();
@@ -91,6 +94,33 @@ class StuckThreadIT {
             cluster.start(first);
             await().atMost(PATIENCE).until(() -> log(cluster, second).contains("halting"));
         }
+    }
+
+    @Test
+    @DisplayName("R48: cluster status names daemons with a stuck thread, until it moves again")
+    void statusNamesStuckDaemons() throws Exception {
+        try (DevClusterProcess cluster = clusterForDebugger()) {
+            ThreadReference ofGateway = thread(debuggerPort(cluster, "gateway1"), "s3-io");
+            ThreadReference ofRepair = thread(debuggerPort(cluster, "repair1"), "scheduler");
+            ofGateway.suspend();
+            ofRepair.suspend();
+            awaitStatus(cluster.data(), "RED", "gateway1 has 1 stuck thread (s3-io", "repair1 has 1 stuck thread (scheduler)");
+
+            ofGateway.resume();
+            ofRepair.resume();
+            awaitStatus(cluster.data(), "GREEN");
+        }
+    }
+
+    private DevClusterProcess clusterForDebugger() throws Exception {
+        return DevClusterProcess.startAsUsersDo(folder.resolve("cluster"), 1, "--osd", "3",
+                "--jvm-options=-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlogback.configurationFile=logback.xml"
+                        + " -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0");
+    }
+
+    private static void awaitStatus(Path data, String... words) {
+        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(OperatorCli.run(data, "cluster", "status").out()).contains(words));
     }
 
     private static String log(DevClusterProcess cluster, String node) throws Exception {

@@ -127,6 +127,11 @@ public sealed interface MetaRequest extends Message {
     /** The caller's process has nearly as many files and sockets open as it may. */
     record DescriptorsRunOut(long open, long limit) implements Notice {}
 
+    /** These threads of the caller's process are in a deadlock, or take up no work. */
+    record ThreadsStuck(List<String> threads) implements Notice {
+        public ThreadsStuck { threads = List.copyOf(threads); }
+    }
+
     /** A daemon, as its handshake names it. */
     record Caller(RpcPeer.Role role, String node) {}
 

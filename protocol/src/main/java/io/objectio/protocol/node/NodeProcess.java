@@ -130,7 +130,7 @@ public final class NodeProcess {
         boolean serves = false;
         try {
             node.tls.ifPresent(own -> node.watch(own, config.meta()));
-            node.scheduler.repeat(MetaRequest.Notice.EVERY, new OpenFilesNotice(new MetaChannel(node.rpc, config.meta())));
+            ProcessNotices.start(new MetaChannel(node.rpc, config.meta()), node.resources);
             node.mayCall(config.meta()::stream, node.scheduler);
             String where = assembly.start(node);
             serves = true;

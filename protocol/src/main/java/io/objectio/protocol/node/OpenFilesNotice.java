@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Tells that this process has nine tenths of the files open that it may: the log once each time, and the leader, for {@code cluster status}, at each run. Without
  * descriptors an OSD answers its heartbeats and takes no large shard, and a metadata node ends at its next checkpoint. Threads: one at a time; does not wait.
  */
-public final class OpenFilesNotice implements Runnable {
+final class OpenFilesNotice implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(OpenFilesNotice.class);
 
     interface Count {
@@ -26,7 +26,7 @@ public final class OpenFilesNotice implements Runnable {
     private boolean logged;
 
     /** To be run every {@link MetaRequest.Notice#EVERY}. The notice takes a connection that is open already, if there is one. */
-    public OpenFilesNotice(MetaChannel meta) {
+    OpenFilesNotice(MetaChannel meta) {
         this(OpenFiles::count, OpenFiles::limit, meta::tell);
     }
 

@@ -75,6 +75,7 @@ final class MessageTypes {
     static final int COPIES_BEHIND = 0x0371;
     static final int DESCRIPTORS_RUN_OUT = 0x0372;
     static final int CANNOT_ASK_VOTES = 0x0373;
+    static final int THREADS_STUCK = 0x0374;
     static final int REPORT_FINDINGS = 0x0322;
 
     static final int INVITE = 0x0361;

@@ -37,6 +37,7 @@ import io.objectio.protocol.meta.MetaRequest.NotScrubbed;
 import io.objectio.protocol.meta.MetaRequest.RenewSession;
 import io.objectio.protocol.meta.MetaRequest.SpaceRunsOut;
 import io.objectio.protocol.meta.MetaRequest.Submit;
+import io.objectio.protocol.meta.MetaRequest.ThreadsStuck;
 import io.objectio.protocol.meta.MetaRequest.WrongBlobRead;
 import io.objectio.protocol.rpc.Message;
 import java.util.List;
@@ -59,6 +60,7 @@ final class MetaRequestCodec {
             case CannotAskVotes _ -> MessageTypes.CANNOT_ASK_VOTES;
             case CopiesBehind _ -> MessageTypes.COPIES_BEHIND;
             case DescriptorsRunOut _ -> MessageTypes.DESCRIPTORS_RUN_OUT;
+            case ThreadsStuck _ -> MessageTypes.THREADS_STUCK;
             case NotScrubbed _ -> MessageTypes.NOT_SCRUBBED;
             case SpaceRunsOut _ -> MessageTypes.SPACE_RUNS_OUT;
             case GetBucket _ -> MessageTypes.GET_BUCKET;
@@ -103,6 +105,7 @@ final class MetaRequestCodec {
             case CannotAskVotes(var nodes) -> out.list(nodes, FieldWriter::text);
             case CopiesBehind(var upToDate, var wanted) -> out.u8(upToDate).u8(wanted);
             case DescriptorsRunOut(var open, var limit) -> out.i64(open).i64(limit);
+            case ThreadsStuck(var threads) -> out.list(threads, FieldWriter::text);
             case GetBucket(var name) -> out.text(name);
             case ListBuckets(var account, var after, var limit) -> out.optional(account, Fields::putAccount)
                     .optional(after, FieldWriter::text).i32(limit);
@@ -174,6 +177,7 @@ final class MetaRequestCodec {
             case MessageTypes.CANNOT_ASK_VOTES -> Optional.of(new CannotAskVotes(in.list(FieldReader::text)));
             case MessageTypes.COPIES_BEHIND -> Optional.of(new CopiesBehind(in.u8(), in.u8()));
             case MessageTypes.DESCRIPTORS_RUN_OUT -> Optional.of(new DescriptorsRunOut(in.i64(), in.i64()));
+            case MessageTypes.THREADS_STUCK -> Optional.of(new ThreadsStuck(in.list(FieldReader::text)));
             case MessageTypes.GET_BUCKET -> Optional.of(new GetBucket(in.text()));
             case MessageTypes.LIST_BUCKETS -> {
                 Optional<AccountId> account = in.optional(Fields::getAccount);
