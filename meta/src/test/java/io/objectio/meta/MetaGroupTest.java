@@ -237,7 +237,7 @@ class MetaGroupTest {
     }
 
     @Test
-    @DisplayName("R14: verify --full names a member that has left out an entry")
+    @DisplayName("R14, R47: a member that has left out an entry stops removal unasked, for as long as it is there, and verify --full names it")
     void namesAMemberThatHasDiverged() throws Exception {
         MetaConfig odd = configs.get((nodes.indexOf(leader()) + 1) % 3);
         Path state = odd.directory().resolve("state");
@@ -260,6 +260,17 @@ class MetaGroupTest {
         Files.move(older, state);
         nodes.add(fixture.start(odd));
         fixture.openSession(leader().address());
+        await("removal is stopped", () -> stoppedFor(odd));
         assertThat(verifyRows()).singleElement().asString().startsWith("metadata of " + odd.node() + " differs");
+
+        assertThat(fixture.ask(leader().address(), new AdminRequest.ResumeGc())).isInstanceOf(AdminResponse.GcStatus.class);
+        await("and stopped again", () -> stoppedFor(odd));
+    }
+
+    private boolean stoppedFor(MetaConfig odd) {
+        NodeFixture.Node leader = leader();
+        return leader.rpc().call(leader.address(), new AdminRequest.GetGcStatus(), Duration.ofSeconds(20))
+                .join() instanceof AdminResponse.GcStatus status
+                && status.stopped().filter(why -> why.contains("found to differ") && why.contains(odd.node().name())).isPresent();
     }
 }

@@ -1,6 +1,5 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.buffer.Bytes;
 import io.objectio.meta.raft.GroupStatus;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
@@ -13,11 +12,21 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Finds metadata nodes that have applied something else than this one, by their digests at the same index (R14), and those whose files have rotted. Blocking: for virtual threads. */
 final class DivergedMembers {
     private static final Logger log = LoggerFactory.getLogger(DivergedMembers.class);
     private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    /** index: of the log, where both were compared; the difference may be older. */
+    sealed interface Comparison {
+        record Same(long index) implements Comparison {}
+
+        record Differs(long index) implements Comparison {}
+
+        record NotMade(String why) implements Comparison {}
+    }
 
     private final MetaLog metaLog;
     private final Rpc rpc;
@@ -41,23 +50,29 @@ final class DivergedMembers {
     }
 
     private Optional<String> problemOf(GroupStatus.Member member, String self) {
+        Comparison found = compare(member);
+        log.atLevel(found instanceof Comparison.NotMade ? Level.WARN : Level.INFO).log("metadata compared node={} result=\"{}\"",
+                member.node(),
+                found);
+        return found instanceof Comparison.Differs(var index)
+                ? Optional.of("metadata of " + member.node() + " differs from that of " + self + " at log index " + index
+                        + ": make the odd one anew")
+                : Optional.empty();
+    }
+
+    /** That member's state with this one's. Waits for {@link #PATIENCE} twice at most. */
+    Comparison compare(GroupStatus.Member member) {
         try {
             Message answer = rpc.call(member.rpcAddress(), new MetaRequest.GetDigest(), PATIENCE).join();
-            if (answer instanceof MetaResponse.DigestIs(var index, var theirs)) {
-                metaLog.member().whenApplied(index).copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
-                Optional<Bytes> ours = metaLog.digestAt(index);
-                if (ours.isPresent()) {
-                    log.info("metadata compared node={} index={} equal={}", member.node(), index, ours.get().equals(theirs));
-                    return ours.get().equals(theirs)
-                            ? Optional.empty()
-                            : Optional.of("metadata of " + member.node() + " differs from that of " + self + " at log index " + index
-                                    + ": make the odd one anew");
-                }
+            if (!(answer instanceof MetaResponse.DigestIs(var index, var theirs))) {
+                return new Comparison.NotMade("it answered " + answer);
             }
-            log.warn("metadata not compared node={} answer={}", member.node(), answer);
+            metaLog.member().whenApplied(index).copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+            return metaLog.digestAt(index)
+                    .<Comparison>map(ours -> ours.equals(theirs) ? new Comparison.Same(index) : new Comparison.Differs(index))
+                    .orElseGet(() -> new Comparison.NotMade("it is too far behind, at " + index));
         } catch (CompletionException e) {
-            log.warn("metadata not compared node={} cause={}", member.node(), String.valueOf(e.getCause()));
+            return new Comparison.NotMade(String.valueOf(e.getCause()));
         }
-        return Optional.empty();
     }
 }

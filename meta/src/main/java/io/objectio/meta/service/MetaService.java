@@ -60,6 +60,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private final AdminService admin;
     private final GroupAdmin group;
     private final LeaderReach reach;
+    private final DivergenceWatch divergence;
     private final LongPolls polls;
     private final LeaderRounds rounds;
     private final RepairDesk desk;
@@ -108,6 +109,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.admin = new AdminService(config, metaLog, reads, walks, cache, heartbeats, desk, orphans, group, around);
         this.reach = new LeaderReach(member::status, to -> member.transferLeadership(Optional.of(to)), around.rpc(), callers,
                 admin.notices(), ticker);
+        this.divergence = new DivergenceWatch(metaLog, new DivergedMembers(metaLog, around.rpc()));
     }
 
     private OrphanSweep.Door door() {
@@ -129,7 +131,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     /** Begins the leader's rounds; the member runs already. */
     public void start() {
         timers = List.of(scheduler.repeat(config.tick(), rounds::tick), scheduler.repeat(MemberWatch.PERIOD, this::askMembers),
-                scheduler.repeat(MetaRequest.Notice.EVERY, admin::tellOfItself), scheduler.repeat(MetaRequest.Notice.EVERY, reach::tick));
+                scheduler.repeat(MetaRequest.Notice.EVERY, admin::tellOfItself), scheduler.repeat(MetaRequest.Notice.EVERY, reach::tick),
+                scheduler.repeat(DivergenceWatch.PERIOD, divergence::tick));
         askMembers();
         rounds.soon();
         stateChanged();

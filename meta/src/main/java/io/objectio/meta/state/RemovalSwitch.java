@@ -13,7 +13,7 @@ import java.util.Optional;
  * Whether anything may be removed: metadata that lost its memory must not be able to erase data.
  *
  * <p>A row {@code generation 2 | reason text} says for which generation removal is allowed; a reason stops it. A new generation, a disk that is
- * new to the metadata but has shards, and many orphans that may be forgotten objects stop all removal until an operator says {@code gc resume}.
+ * new to the metadata but has shards, members that have diverged, and many orphans that may be forgotten objects stop all removal until an operator says {@code gc resume}.
  */
 final class RemovalSwitch {
     private static final byte[] KEY = Keys.utf8("removal");
