@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Finds metadata nodes that have applied something else than this one, by their digests at the same index (R14), and those whose files have rotted. Blocking: for virtual threads. */
+/** Finds metadata nodes that have applied something else than this one, by their digests at the same index (R14), and those whose files have rotted. Blocking. */
 final class DivergedMembers {
     private static final Logger log = LoggerFactory.getLogger(DivergedMembers.class);
     private static final Duration PATIENCE = Duration.ofSeconds(3);

@@ -33,7 +33,8 @@ final class DivergenceWatch {
         List<GroupStatus.Member> followers = status.members().stream()
                 .filter(member -> !member.leader() && member.healthy() && !status.syncing().contains(member.node())).toList();
         if (status.ready() && !followers.isEmpty() && looking.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("meta-digests").start(() -> {
+            // A read on a disk that hangs would hold a virtual thread's carrier.
+            Thread.ofPlatform().name("meta-compare").daemon().start(() -> {
                 try {
                     look(followers);
                 } catch (CompletionException | IllegalStateException e) {

@@ -37,6 +37,7 @@ final class GroupAdmin {
     private final Callers callers;
     private final Rpc rpc;
     private final Scheduler scheduler;
+    private final OwnDigest digest;
     private final Ticker ticker;
     private final boolean faultSwitches;
 
@@ -46,6 +47,7 @@ final class GroupAdmin {
         this.callers = callers;
         this.rpc = around.rpc();
         this.scheduler = around.scheduler();
+        this.digest = new OwnDigest(metaLog::digest);
         this.ticker = around.ticker();
     }
 
@@ -63,7 +65,7 @@ final class GroupAdmin {
                 CompletableFuture.completedFuture(new MetaResponse.DamageIs(metaLog.member().damage(), metaLog.ownTime()));
             case MetaRequest.GetCallers() ->
                 CompletableFuture.completedFuture(new MetaResponse.CallersAre(callers.persistent(ticker.nanos())));
-            case MetaRequest.GetDigest() -> CompletableFuture.supplyAsync(metaLog::digest, Thread::startVirtualThread);
+            case MetaRequest.GetDigest() -> digest.get();
         };
         return answer.<MetaResponse>thenApply(Function.identity()).exceptionally(failure -> MetaLog.failure(failure, true));
     }
