@@ -24,6 +24,7 @@ import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MutationAnswer;
+import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcPeer;
 import java.nio.file.Files;
@@ -219,12 +220,19 @@ class MetaGroupTest {
                 "metadata of meta2 is damaged", "metadata of meta3 is damaged");
     }
 
-    private List<MetaResponse.DigestIs> digests() {
-        return nodes.stream().map(node -> (MetaResponse.DigestIs) node.rpc()
-                .call(node.address(), new MetaRequest.GetDigest(), Duration.ofSeconds(20)).join()).toList();
+    private Message askLeader(AdminRequest request) {
+        NodeFixture.Node leader = leader();
+        return leader.rpc().call(leader.address(), request, Duration.ofSeconds(20)).join();
     }
 
-    private boolean haveOneDigest() { return digests().stream().distinct().count() == 1; }
+    private AdminResponse.MetaStatus status() { return (AdminResponse.MetaStatus) askLeader(new AdminRequest.GetMetaStatus()); }
+
+    private boolean haveOneDigest() {
+        var request = new MetaRequest.GetDigest(status().committed());
+        List<Message> answers = nodes.stream().map(node -> node.rpc().call(node.address(), request, Duration.ofSeconds(20)).join())
+                .distinct().toList();
+        return answers.size() == 1 && answers.getFirst() instanceof MetaResponse.DigestIs;
+    }
 
     private List<String> verifyRows() throws Exception {
         List<String> problems = new ArrayList<>();
@@ -237,7 +245,7 @@ class MetaGroupTest {
     }
 
     @Test
-    @DisplayName("R14, R47: a member that has left out an entry stops removal unasked, for as long as it is there, and verify --full names it")
+    @DisplayName("R14, R47: a member that has left out an entry is named unasked, stops removal for as long as it is there, and does not stay leader")
     void namesAMemberThatHasDiverged() throws Exception {
         MetaConfig odd = configs.get((nodes.indexOf(leader()) + 1) % 3);
         Path state = odd.directory().resolve("state");
@@ -265,12 +273,16 @@ class MetaGroupTest {
 
         assertThat(fixture.ask(leader().address(), new AdminRequest.ResumeGc())).isInstanceOf(AdminResponse.GcStatus.class);
         await("and stopped again", () -> stoppedFor(odd));
+
+        var transfer = new AdminRequest.TransferLeader(Optional.of(odd.node()));
+        await("it has led", () -> askLeader(transfer) instanceof AdminResponse.GroupChanged(var done, var _) && done);
+        await("and has given way", () -> status().leader().filter(node -> !node.equals(odd.node().name())).isPresent()
+                && status().members().stream().filter(member -> member.diverged().isPresent()).map(AdminResponse.Member::name).toList()
+                        .equals(List.of(odd.node().name())));
     }
 
     private boolean stoppedFor(MetaConfig odd) {
-        NodeFixture.Node leader = leader();
-        return leader.rpc().call(leader.address(), new AdminRequest.GetGcStatus(), Duration.ofSeconds(20))
-                .join() instanceof AdminResponse.GcStatus status
+        return askLeader(new AdminRequest.GetGcStatus()) instanceof AdminResponse.GcStatus status
                 && status.stopped().filter(why -> why.contains("found to differ") && why.contains(odd.node().name())).isPresent();
     }
 }

@@ -31,13 +31,18 @@ public record MetaStatusView(AdminResponse.MetaStatus status) implements View {
         return lines;
     }
 
-    static boolean isWell(AdminResponse.Member member) { return member.healthy() && member.damage().isEmpty(); }
+    static boolean isWell(AdminResponse.Member member) {
+        return member.healthy() && member.damage().isEmpty() && member.diverged().isEmpty();
+    }
 
     private static String role(AdminResponse.Member member) { return member.leader() ? "Leader" : "Follower"; }
 
     private String state(AdminResponse.Member member) {
         if (status.syncing().contains(member.name())) {
             return "Syncing";
+        }
+        if (member.healthy() && member.diverged().isPresent()) {
+            return "Diverged";
         }
         if (member.healthy()) {
             return member.damage().isPresent() ? "Damaged" : "Healthy";
@@ -58,7 +63,8 @@ public record MetaStatusView(AdminResponse.MetaStatus status) implements View {
                 status.members().stream()
                         .map(member -> new Fields().put("node", member.name()).put("role", role(member)).put("state", state(member))
                                 .put("log_index", member.logIndex()).put("behind", member.behind())
-                                .put("last_seen_ms", member.lastSeenMillis()).put("damage", member.damage()))
+                                .put("last_seen_ms", member.lastSeenMillis()).put("damage", member.damage())
+                                .put("diverged", member.diverged()))
                         .toList())
                 .putTexts("syncing", status.syncing());
     }

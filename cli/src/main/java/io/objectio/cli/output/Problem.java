@@ -185,6 +185,10 @@ record Problem(boolean urgent, String what, String next) {
                         + " of " + members + " are left, and "
                         + (spare < 0 ? "nothing can be written." : (spare == 0 ? "none" : spare) + " of them may be lost."),
                         bringBack(member, standalone)));
+            } else if (member.diverged().isPresent()) {
+                problems.add(new Problem(member.leader(), "Metadata node " + member.name() + " " + member.diverged().get()
+                        + (member.leader() ? "; it leads, and clients may get wrong answers." : "."),
+                        "make the odd one anew, and keep its folder: docs/operations.md, Metadata nodes"));
             } else if (member.damage().isPresent()) {
                 problems.add(new Problem(false,
                         "Metadata node " + member.name() + " is damaged, and stops when it needs those rows: " + member.damage().get()

@@ -397,13 +397,33 @@ class ClusterStatusTest {
     void aDamagedMetadataNodeIsNotCalledHealthy() {
         AdminResponse.MetaStatus meta = new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5,
                 List.of(new AdminResponse.Member("meta1", true, true, 9, Optional.empty(), Optional.empty(),
-                        Optional.of("7.sst cannot be read"))));
+                        Optional.of("7.sst cannot be read"), Optional.empty())));
         console.store.answer(new AdminRequest.GetMetaStatus(), meta);
         assertThat(console.ask("meta", "status")).isZero();
         assertThat(console.out).contains("meta1   Leader     Damaged");
 
         statusWith(meta);
         assertThat(console.out).contains("YELLOW", "0 of 1 members healthy", "meta1 is damaged", "7.sst cannot be read", "make it anew");
+    }
+
+    @Test
+    @DisplayName("R47: a diverged metadata node is not called healthy, and is a danger while it leads")
+    void namesADivergedMetadataNode() {
+        console.store.answer(new AdminRequest.GetMetaStatus(), meta2HasDiverged("meta1"));
+        console.ask("meta", "status");
+        assertThat(console.out).contains("meta1   Leader     Healthy", "meta2   Follower   Diverged");
+
+        statusWith(meta2HasDiverged("meta1"));
+        assertThat(console.out).contains("YELLOW", "2 of 3 members healthy", "meta2 differs from the rest.", "make the odd one anew");
+        statusWith(meta2HasDiverged("meta2"));
+        assertThat(console.out).contains("RED", "clients may get wrong answers");
+    }
+
+    private static AdminResponse.MetaStatus meta2HasDiverged(String leader) {
+        return new AdminResponse.MetaStatus(Optional.of(leader), 1, 9, List.of("meta1", "meta2", "meta3").stream()
+                .map(node -> new AdminResponse.Member(node, node.equals(leader), true, 9, Optional.empty(), Optional.empty(),
+                        Optional.empty(), node.equals("meta2") ? Optional.of("differs from the rest") : Optional.empty()))
+                .toList());
     }
 
     @Test

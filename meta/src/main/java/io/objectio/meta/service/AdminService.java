@@ -69,9 +69,9 @@ final class AdminService implements AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("meta-admin-", 0).factory());
 
     AdminService(MetaServiceConfig config, MetaLog metaLog, FreshReads reads, FreshReads walks, StateCache cache, Heartbeats heartbeats,
-            RepairDesk desk, OrphanSweep orphans, GroupAdmin group, MetaService.Surroundings around) {
+            RepairDesk desk, OrphanSweep orphans, GroupAdmin group, DivergenceWatch divergence, MetaService.Surroundings around) {
         this.group = group;
-        this.groupReport = new GroupReport(() -> metaLog.member().status(), metaLog.watch()::damage, around.rpc());
+        this.groupReport = new GroupReport(() -> metaLog.member().status(), metaLog.watch()::damage, divergence::finding, around.rpc());
         this.metaLog = metaLog;
         this.reads = reads;
         this.cache = cache;

@@ -1,32 +1,25 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.buffer.Bytes;
 import io.objectio.meta.raft.GroupStatus;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
-import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Finds metadata nodes that have applied something else than this one, by their digests at the same index (R14), and those whose files have rotted. Blocking. */
+/** Finds metadata nodes that have applied something else than the rest, by their digests at the same index (R14), and those whose files have rotted. Any thread. */
 final class DivergedMembers {
+    /** For a member to apply the entry that it is asked about. */
+    static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration DEADLINE = PATIENCE.plusSeconds(1);
     private static final Logger log = LoggerFactory.getLogger(DivergedMembers.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-
-    /** index: of the log, where both were compared; the difference may be older. */
-    sealed interface Comparison {
-        record Same(long index) implements Comparison {}
-
-        record Differs(long index) implements Comparison {}
-
-        record NotMade(String why) implements Comparison {}
-    }
 
     private final MetaLog metaLog;
     private final Rpc rpc;
@@ -36,43 +29,38 @@ final class DivergedMembers {
         this.rpc = rpc;
     }
 
-    /** A line for people about each. Those that are down or far behind are passed over: {@code meta status} shows them. */
+    /** A line for people about each. Those that are down or far behind are passed over: {@code meta status} shows them. Blocking. */
     List<String> find() {
-        String self = metaLog.member().self().node();
-        return metaLog.member().status().members().stream()
-                .flatMap(member -> damageOf(member.node()).or(() -> member.node().equals(self) ? Optional.empty() : problemOf(member, self))
-                        .stream())
-                .map(line -> line + " (operations.md, \"Metadata nodes\")").toList();
+        GroupStatus status = metaLog.member().status();
+        DigestTally tally = tally(status).join();
+        log.atLevel(tally.silent().isEmpty() ? Level.INFO : Level.WARN).log("metadata compared index={} agree={} not_compared=\"{}\"",
+                tally.index(), tally.majority(), tally.silent());
+        return status.members().stream().map(GroupStatus.Member::node)
+                .flatMap(node -> metaLog.watch().damage(node).map(problem -> "is damaged, " + problem + ": make it anew")
+                        .or(() -> tally.finding(node).map(finding -> finding + ": make the odd one anew"))
+                        .map(line -> "metadata of " + node + " " + line + " (operations.md, \"Metadata nodes\")").stream())
+                .toList();
     }
 
-    private Optional<String> damageOf(String node) {
-        return metaLog.watch().damage(node).map(problem -> "metadata of " + node + " is damaged, " + problem + ": make it anew");
-    }
-
-    private Optional<String> problemOf(GroupStatus.Member member, String self) {
-        Comparison found = compare(member);
-        log.atLevel(found instanceof Comparison.NotMade ? Level.WARN : Level.INFO).log("metadata compared node={} result=\"{}\"",
-                member.node(),
-                found);
-        return found instanceof Comparison.Differs(var index)
-                ? Optional.of("metadata of " + member.node() + " differs from that of " + self + " at log index " + index
-                        + ": make the odd one anew")
-                : Optional.empty();
-    }
-
-    /** That member's state with this one's. Waits for {@link #PATIENCE} twice at most. */
-    Comparison compare(GroupStatus.Member member) {
-        try {
-            Message answer = rpc.call(member.rpcAddress(), new MetaRequest.GetDigest(), PATIENCE).join();
-            if (!(answer instanceof MetaResponse.DigestIs(var index, var theirs))) {
-                return new Comparison.NotMade("it answered " + answer);
+    /** At the last entry that is applied here. Does not wait; ends within {@link #DEADLINE}, and fails only if this member has stopped. */
+    CompletableFuture<DigestTally> tally(GroupStatus status) {
+        long index = metaLog.appliedIndex();
+        Map<String, Bytes> digests = new ConcurrentHashMap<>();
+        Map<String, String> silent = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(status.members().stream().map(member -> {
+            String node = member.node();
+            if (node.equals(metaLog.member().node().name())) {
+                return metaLog.digestAt(index, PATIENCE).thenAccept(own -> own.ifPresentOrElse(digest -> digests.put(node, digest),
+                        () -> silent.put(node, "its state was replaced")));
             }
-            metaLog.member().whenApplied(index).copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
-            return metaLog.digestAt(index)
-                    .<Comparison>map(ours -> ours.equals(theirs) ? new Comparison.Same(index) : new Comparison.Differs(index))
-                    .orElseGet(() -> new Comparison.NotMade("it is too far behind, at " + index));
-        } catch (CompletionException e) {
-            return new Comparison.NotMade(String.valueOf(e.getCause()));
-        }
+            if (!member.healthy() || status.syncing().contains(node)) {
+                silent.put(node, "it is away");
+                return CompletableFuture.completedFuture(null);
+            }
+            return rpc.call(member.rpcAddress(), new MetaRequest.GetDigest(index), DEADLINE)
+                    .handle((answer, failure) -> answer instanceof MetaResponse.DigestIs is
+                            ? digests.put(node, is.digest())
+                            : silent.put(node, String.valueOf(failure == null ? answer : failure)));
+        }).toArray(CompletableFuture<?>[]::new)).thenApply(_ -> new DigestTally(index, digests, silent));
     }
 }

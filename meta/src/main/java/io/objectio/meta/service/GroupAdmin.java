@@ -37,7 +37,6 @@ final class GroupAdmin {
     private final Callers callers;
     private final Rpc rpc;
     private final Scheduler scheduler;
-    private final OwnDigest digest;
     private final Ticker ticker;
     private final boolean faultSwitches;
 
@@ -47,7 +46,6 @@ final class GroupAdmin {
         this.callers = callers;
         this.rpc = around.rpc();
         this.scheduler = around.scheduler();
-        this.digest = new OwnDigest(metaLog::digest);
         this.ticker = around.ticker();
     }
 
@@ -65,7 +63,10 @@ final class GroupAdmin {
                 CompletableFuture.completedFuture(new MetaResponse.DamageIs(metaLog.member().damage(), metaLog.ownTime()));
             case MetaRequest.GetCallers() ->
                 CompletableFuture.completedFuture(new MetaResponse.CallersAre(callers.persistent(ticker.nanos())));
-            case MetaRequest.GetDigest() -> digest.get();
+            case MetaRequest.GetDigest(var index) -> metaLog.digestAt(index, DivergedMembers.PATIENCE)
+                    .thenApply(found -> found.<MetaResponse>map(digest -> new MetaResponse.DigestIs(index, digest))
+                            .orElseGet(
+                                    () -> new MetaResponse.Failed(MetaError.BUSY, "it has applied up to index " + metaLog.appliedIndex())));
         };
         return answer.<MetaResponse>thenApply(Function.identity()).exceptionally(failure -> MetaLog.failure(failure, true));
     }

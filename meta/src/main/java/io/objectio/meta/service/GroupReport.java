@@ -19,10 +19,13 @@ final class GroupReport {
 
     private final Supplier<GroupStatus> group;
     private final Function<String, Optional<String>> damage;
+    private final Function<String, Optional<String>> diverged;
     private final Rpc rpc;
 
-    GroupReport(Supplier<GroupStatus> group, Function<String, Optional<String>> damage, Rpc rpc) {
+    GroupReport(Supplier<GroupStatus> group, Function<String, Optional<String>> damage, Function<String, Optional<String>> diverged,
+            Rpc rpc) {
         this.damage = damage;
+        this.diverged = diverged;
         this.group = group;
         this.rpc = rpc;
     }
@@ -35,7 +38,7 @@ final class GroupReport {
             Optional<Long> behind = member.leader() ? Optional.empty() : Optional.of(Math.max(0, status.committed() - member.logIndex()));
             return new AdminResponse.Member(member.node(), member.leader(), healthy, member.logIndex(), behind,
                     healthy || status.syncing().contains(member.node()) ? Optional.empty() : Optional.of(member.silentMillis()),
-                    damage.apply(member.node()));
+                    damage.apply(member.node()), diverged.apply(member.node()));
         }).toList();
         return new AdminResponse.MetaStatus(status.leader(), status.term(), status.committed(), members, status.syncing());
     }
@@ -75,7 +78,7 @@ final class GroupReport {
                             .findFirst());
             long known = index.orElse(status.members().get(i).logIndex());
             members.add(new AdminResponse.Member(node, false, index.isPresent(), known, Optional.of(Math.max(0, committed - known)),
-                    Optional.empty(), damage.apply(node)));
+                    Optional.empty(), damage.apply(node), Optional.empty()));
         }
         return new AdminResponse.MetaStatus(Optional.empty(),
                 answers.stream().flatMap(Optional::stream).mapToLong(AdminResponse.MetaStatus::term).max().orElse(status.term()), committed,

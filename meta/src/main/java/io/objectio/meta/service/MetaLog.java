@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 /** The replicated state as the service uses it: commands in, linearizable views out. Any thread. */
 final class MetaLog {
@@ -98,16 +99,13 @@ final class MetaLog {
 
     MetaReader read() { return replica.read(); }
 
-    /** Of the state as it is applied here, whoever leads. */
-    MetaResponse digest() {
-        try (MetaReader reader = read()) {
-            return new MetaResponse.DigestIs(reader.applied().index(), reader.digest());
-        }
-    }
+    /** Of the last entry that is applied here. */
+    long appliedIndex() { return replica.state().applied().index(); }
 
-    /** Empty if that entry is not applied here yet, or too long ago. */
-    Optional<Bytes> digestAt(long index) {
-        return replica.state().digestAt(index);
+    /** After that entry, whoever leads; empty if it is too long ago, or not applied here in time. Touches no disk. */
+    CompletableFuture<Optional<Bytes>> digestAt(long index, Duration patience) {
+        return member.whenApplied(index).copy().completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(_ -> replica.state().digestAt(index));
     }
 
     /** What a request gets whose command or barrier had no answer. */

@@ -58,10 +58,15 @@ public final class MetaReplica implements ReplicatedState<MutationAnswer> {
             return remember(RocksRowStore.open(directory, memory));
         }
 
-        private MetaReplica remember(RowStore store) {
-            MetaReplica replica = new MetaReplica(store, () -> onApplied.run());
-            current = Optional.of(replica);
-            return replica;
+        private MetaReplica remember(RowStore store) throws IOException {
+            try {
+                MetaReplica replica = new MetaReplica(store, () -> onApplied.run());
+                current = Optional.of(replica);
+                return replica;
+            } catch (StoreFailure e) {
+                store.close();
+                throw new IOException("the digest of the metadata cannot be read", e);
+            }
         }
 
         /** A view of the state as it is now; close it soon. */

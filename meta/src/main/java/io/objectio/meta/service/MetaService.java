@@ -106,10 +106,17 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.removed = new RemovedDisks(reads, around.rpc(), around.ticker());
         replica.onApplied(this::stateChanged);
         this.group = new GroupAdmin(metaLog, callers, config.faultSwitches(), around);
-        this.admin = new AdminService(config, metaLog, reads, walks, cache, heartbeats, desk, orphans, group, around);
+        this.divergence = new DivergenceWatch(member::status, new DivergedMembers(metaLog, around.rpc())::tally, this::stopRemoval,
+                to -> member.transferLeadership(Optional.of(to)), ticker);
+        this.admin = new AdminService(config, metaLog, reads, walks, cache, heartbeats, desk, orphans, group, divergence, around);
         this.reach = new LeaderReach(member::status, to -> member.transferLeadership(Optional.of(to)), around.rpc(), callers,
                 admin.notices(), ticker);
-        this.divergence = new DivergenceWatch(metaLog, new DivergedMembers(metaLog, around.rpc()));
+    }
+
+    /** A reason that is there already stays. */
+    private CompletableFuture<?> stopRemoval(String reason) {
+        return reads.view(MetaReader::removalStopped).thenCompose(
+                stopped -> stopped.isPresent() ? CompletableFuture.completedFuture(null) : metaLog.submit(new Command.StopRemoval(reason)));
     }
 
     private OrphanSweep.Door door() {

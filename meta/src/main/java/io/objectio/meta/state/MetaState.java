@@ -43,7 +43,12 @@ public final class MetaState {
     private final NavigableMap<Long, Bytes> recentDigests = new TreeMap<>();
 
     /** The state that the store has; the store stays the caller's to close. */
-    public MetaState(RowStore store) { this.store = store; }
+    public MetaState(RowStore store) {
+        this.store = store;
+        try (MetaReader now = new MetaReader(store.view())) {
+            recentDigests.put(now.applied().index(), now.digest());
+        }
+    }
 
     /** One entry; see {@link #apply(List)}. */
     public List<MutationAnswer> apply(LogEntry entry, long term, long index) {
@@ -87,12 +92,10 @@ public final class MetaState {
         }
     }
 
-    /** The digest as it was after that entry; empty if it is not applied yet, or too long ago. Any thread. */
+    /** The digest as it was after that entry; empty if it is not applied yet, or too long ago. From memory; any thread. */
     public Optional<Bytes> digestAt(long index) {
-        try (MetaReader now = read()) {
-            if (index >= now.applied().index()) {
-                return index == now.applied().index() ? Optional.of(now.digest()) : Optional.empty();
-            }
+        if (index > applied().index()) {
+            return Optional.empty();
         }
         synchronized (recentDigests) {
             return Optional.ofNullable(recentDigests.floorEntry(index)).map(Map.Entry::getValue);

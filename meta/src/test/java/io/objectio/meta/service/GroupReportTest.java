@@ -47,7 +47,8 @@ class GroupReportTest {
     }
 
     private AdminResponse.MetaStatus asked(Optional<String> leader) {
-        return (AdminResponse.MetaStatus) new GroupReport(() -> follower(leader), _ -> Optional.empty(), rpc).asked().join();
+        return (AdminResponse.MetaStatus) new GroupReport(() -> follower(leader), _ -> Optional.empty(), _ -> Optional.empty(), rpc).asked()
+                .join();
     }
 
     @Test

@@ -51,12 +51,15 @@ public sealed interface AdminResponse extends Message {
         }
     }
 
-    /** behind: entries that it lacks; empty for the leader. lastSeenMillis: empty when it is in touch. damage: of its files, for people; it may be healthy all the same, and then counts for a majority. */
+    /**
+     * behind: entries that it lacks; empty for the leader. lastSeenMillis: empty when it is in touch. damage: of its files; diverged: how its state differs
+     * from the others'. Both are for people; it may be healthy all the same, and then counts for a majority.
+     */
     record Member(String name, boolean leader, boolean healthy, long logIndex, Optional<Long> behind, Optional<Long> lastSeenMillis,
-            Optional<String> damage) {
-        /** One of which no damage is known. */
+            Optional<String> damage, Optional<String> diverged) {
+        /** One that is not known to be damaged or diverged. */
         public Member(String name, boolean leader, boolean healthy, long logIndex, Optional<Long> behind, Optional<Long> lastSeenMillis) {
-            this(name, leader, healthy, logIndex, behind, lastSeenMillis, Optional.empty());
+            this(name, leader, healthy, logIndex, behind, lastSeenMillis, Optional.empty(), Optional.empty());
         }
     }
 

@@ -198,8 +198,8 @@ public sealed interface MetaRequest extends Message {
     /** Who this member is and how far it is, whether it leads or not. Answer: MemberIs. */
     record GetMember() implements OfGroup {}
 
-    /** What this member has applied, whether it leads or not. Answer: DigestIs. */
-    record GetDigest() implements OfGroup {}
+    /** Of this member's state after that log entry, whether it leads or not. Answer: DigestIs; BUSY if it is too far behind that, or ahead. */
+    record GetDigest(long index) implements OfGroup {}
 
     /** What the scrub has found in the files of this member, and what its clock says, whether it leads or not; reads nothing. Answer: DamageIs. */
     record GetDamage() implements OfGroup {}

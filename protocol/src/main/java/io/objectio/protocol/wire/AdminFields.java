@@ -99,7 +99,7 @@ final class AdminFields {
     private static void putMember(FieldWriter out, Member member) {
         out.text(member.name()).bool(member.leader()).bool(member.healthy()).i64(member.logIndex())
                 .optional(member.behind(), Fields::putLong).optional(member.lastSeenMillis(), Fields::putLong)
-                .optional(member.damage(), FieldWriter::text);
+                .optional(member.damage(), FieldWriter::text).optional(member.diverged(), FieldWriter::text);
     }
 
     private static Member getMember(FieldReader in) {
@@ -108,7 +108,8 @@ final class AdminFields {
         boolean healthy = in.bool();
         long logIndex = in.i64();
         Optional<Long> behind = in.optional(Fields::getLong);
-        return new Member(name, leader, healthy, logIndex, behind, in.optional(Fields::getLong), in.optional(FieldReader::text));
+        return new Member(name, leader, healthy, logIndex, behind, in.optional(Fields::getLong), in.optional(FieldReader::text),
+                in.optional(FieldReader::text));
     }
 
     static void putCluster(FieldWriter out, ClusterStatus status) {

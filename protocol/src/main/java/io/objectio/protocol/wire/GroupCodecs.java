@@ -35,7 +35,8 @@ final class GroupCodecs {
                 Fields.putNode(out, node);
                 out.i32(incarnation).text(raftAddress).text(rpcAddress);
             }
-            case MetaRequest.GetMember _,MetaRequest.GetDigest _,MetaRequest.GetDamage _,MetaRequest.GetCallers _ -> {
+            case MetaRequest.GetDigest(var index) -> out.i64(index);
+            case MetaRequest.GetMember _,MetaRequest.GetDamage _,MetaRequest.GetCallers _ -> {
             }
         }
     }
@@ -50,7 +51,7 @@ final class GroupCodecs {
                 yield Optional.of(new MetaRequest.Admit(node, incarnation, raftAddress, in.text()));
             }
             case MessageTypes.GET_MEMBER -> Optional.of(new MetaRequest.GetMember());
-            case MessageTypes.GET_DIGEST -> Optional.of(new MetaRequest.GetDigest());
+            case MessageTypes.GET_DIGEST -> Optional.of(new MetaRequest.GetDigest(in.i64()));
             case MessageTypes.GET_DAMAGE -> Optional.of(new MetaRequest.GetDamage());
             case MessageTypes.GET_CALLERS -> Optional.of(new MetaRequest.GetCallers());
             default -> Optional.empty();

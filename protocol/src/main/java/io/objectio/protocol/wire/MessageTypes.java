@@ -81,7 +81,8 @@ final class MessageTypes {
     static final int INVITE = 0x0361;
     static final int ADMIT = 0x0362;
     static final int GET_MEMBER = 0x0363;
-    static final int GET_DIGEST = 0x0364;
+    /** 0x0364 was this message without the index. */
+    static final int GET_DIGEST = 0x0375;
     static final int GET_DAMAGE = 0x0366;
     static final int GET_CALLERS = 0x036f;
 
@@ -162,8 +163,9 @@ final class MessageTypes {
 
     static final int OSDS_ARE = 0x0601;
     static final int DISKS_ARE = 0x0602;
-    static final int META_STATUS = 0x060c;
-    static final int CLUSTER_STATUS = 0x0611;
+    /** 0x060c and 0x0611 were these two without word of diverged members. */
+    static final int META_STATUS = 0x0612;
+    static final int CLUSTER_STATUS = 0x0613;
     static final int OBJECT_VERIFIED = 0x060a;
     static final int VERIFIED_PAGE = 0x0606;
     static final int RECONCILED = 0x0609;

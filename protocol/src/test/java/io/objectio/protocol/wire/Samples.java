@@ -104,7 +104,7 @@ final class Samples {
     private static final AdminResponse.MetaStatus META = new AdminResponse.MetaStatus(Optional.of("meta1"), 3, 1234,
             List.of(new AdminResponse.Member("meta1", true, true, 1234, Optional.empty(), Optional.empty()),
                     new AdminResponse.Member("meta2", false, false, 1200, Optional.of(34L), Optional.of(5000L),
-                            Optional.of("000007.sst cannot be read"))),
+                            Optional.of("000007.sst cannot be read"), Optional.of("differs from meta1"))),
             List.of("meta3"));
 
     private static final OsdResponse.ScrubStatus SCRUB = new OsdResponse.ScrubStatus(true, false, Optional.of(TIME), Optional.empty(), 5, 6,
@@ -303,7 +303,7 @@ final class Samples {
         NodeId node = new NodeId("meta2");
         return List.of(new MetaRequest.Invite(node), new MetaRequest.Admit(node, 3, "10.0.0.2:9103", "10.0.0.2:9101"),
                 new MetaRequest.GetMember(), new MetaResponse.Invited(new ClusterId(1, 2), new UUID(3, 4), 2, 5),
-                new MetaResponse.Admitted(), new MetaRequest.GetDigest(), new MetaResponse.DigestIs(7, Bytes.of(new byte[]{1, 2})),
+                new MetaResponse.Admitted(), new MetaRequest.GetDigest(7), new MetaResponse.DigestIs(7, Bytes.of(new byte[]{1, 2})),
                 new MetaRequest.CertificateEnds(Instant.ofEpochSecond(9)), new MetaResponse.Noted(),
                 new MetaRequest.NotScrubbed(2, Instant.ofEpochSecond(9)), new MetaRequest.SpaceRunsOut(9),
                 new MetaRequest.CutFromLeader(List.of(new MetaRequest.Caller(RpcPeer.Role.GATEWAY, "gateway2"))),
