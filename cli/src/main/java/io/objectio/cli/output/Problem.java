@@ -188,7 +188,9 @@ record Problem(boolean urgent, String what, String next) {
             } else if (member.diverged().isPresent()) {
                 problems.add(new Problem(member.leader(), "Metadata node " + member.name() + " " + member.diverged().get()
                         + (member.leader() ? "; it leads, and clients may get wrong answers." : "."),
-                        "make the odd one anew, and keep its folder: docs/operations.md, Metadata nodes"));
+                        (meta.members().stream().filter(other -> other.healthy() && other.diverged().isEmpty()).count() > members / 2
+                                ? "make it anew, and keep its folder"
+                                : "make none anew yet; bring back those that are down") + ": docs/operations.md, Metadata nodes"));
             } else if (member.damage().isPresent()) {
                 problems.add(new Problem(false,
                         "Metadata node " + member.name() + " is damaged, and stops when it needs those rows: " + member.damage().get()

@@ -1,10 +1,12 @@
 package io.objectio.meta.service;
 
 import io.objectio.common.buffer.Bytes;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The members' digests after one log entry, and who is right by them: a majority of the whole group, of which the leader is one voice like any other. Pure.
@@ -33,6 +35,15 @@ record DigestTally(long index, Map<String, Bytes> digests, Map<String, String> s
         return Optional.of("differs at log index " + index + " from " + (majority.isEmpty()
                 ? String.join(" and ", compared(node, false)) + ", and no majority tells which is right"
                 : String.join(" and ", majority) + ", which agree"));
+    }
+
+    /** As if those had not told theirs. */
+    DigestTally without(Set<String> nodes) {
+        Map<String, Bytes> counted = new HashMap<>(digests);
+        Map<String, String> others = new HashMap<>(silent);
+        nodes.stream().filter(digests::containsKey).forEach(node -> others.put(node, "it was outvoted"));
+        counted.keySet().removeAll(nodes);
+        return new DigestTally(index, counted, others);
     }
 
     private List<String> compared(String node, boolean equal) {

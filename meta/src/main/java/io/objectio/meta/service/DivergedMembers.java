@@ -37,9 +37,15 @@ final class DivergedMembers {
                 tally.index(), tally.majority(), tally.silent());
         return status.members().stream().map(GroupStatus.Member::node)
                 .flatMap(node -> metaLog.watch().damage(node).map(problem -> "is damaged, " + problem + ": make it anew")
-                        .or(() -> tally.finding(node).map(finding -> finding + ": make the odd one anew"))
+                        .or(() -> tally.finding(node)
+                                .map(finding -> finding + (tally.majority().isEmpty() ? ": make none anew yet" : ": make it anew")))
                         .map(line -> "metadata of " + node + " " + line + " (operations.md, \"Metadata nodes\")").stream())
                 .toList();
+    }
+
+    /** Only a leader knows that. */
+    static boolean isAway(GroupStatus status, GroupStatus.Member member) {
+        return status.leading() && (!member.healthy() || status.syncing().contains(member.node()));
     }
 
     /** At the last entry that is applied here. Does not wait; ends within {@link #DEADLINE}, and fails only if this member has stopped. */
@@ -53,7 +59,7 @@ final class DivergedMembers {
                 return metaLog.digestAt(index, PATIENCE).thenAccept(own -> own.ifPresentOrElse(digest -> digests.put(node, digest),
                         () -> silent.put(node, "its state was replaced")));
             }
-            if (!member.healthy() || status.syncing().contains(node)) {
+            if (isAway(status, member)) {
                 silent.put(node, "it is away");
                 return CompletableFuture.completedFuture(null);
             }

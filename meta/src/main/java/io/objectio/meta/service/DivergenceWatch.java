@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -18,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader compares the members' states, unasked (R47, decision 0056). Any difference stops all removal, as the one that is wrong would have shards erased
- * that it does not know; a leader that is outvoted hands over, as it would answer clients from its rows. Any thread; nothing waits.
+ * Every member compares the members' states, unasked, and so knows who is odd when it comes to lead (R47, decision 0056). A leader stops all removal at any
+ * difference, as the one that is wrong would have shards erased that it does not know; if it is outvoted it hands over, as it would answer clients from
+ * its rows. Any thread; nothing waits.
  */
 final class DivergenceWatch {
     static final Duration PERIOD = Duration.ofSeconds(1);
@@ -35,10 +35,13 @@ final class DivergenceWatch {
     private final Function<NodeId, CompletableFuture<Void>> handOver;
     private final Ticker ticker;
     private final AtomicBoolean looking = new AtomicBoolean();
-    // Under this object's lock, and of one term:
-    private final Map<String, String> findings = new TreeMap<>();
+    // Under this object's lock:
+    /** Findings that a majority stood behind. They hold until that node is part of one, as a digest never heals. */
+    private final Map<String, String> outvoted = new HashMap<>();
+    /** Of the last look, if that had no majority. */
+    private final Map<String, String> inDoubt = new HashMap<>();
     private final Map<String, Integer> misses = new HashMap<>();
-    private long term;
+    private long handedOverIn = -1;
     private long nextHandOver;
 
     /** stopRemoval: gets the reason, at each look that finds a difference. */
@@ -51,40 +54,30 @@ final class DivergenceWatch {
         this.ticker = ticker;
     }
 
-    /** {@link DigestTally#finding} of the last look that reached that node; only a leader knows any. */
+    /** See {@link DigestTally#finding}. */
     synchronized Optional<String> finding(String node) {
-        return Optional.ofNullable(findings.get(node));
+        return Optional.ofNullable(outvoted.getOrDefault(node, inDoubt.get(node)));
     }
 
     /** Every {@link #PERIOD}. */
     void tick() {
         GroupStatus status = group.get();
-        forgetOtherTerms(status.term());
-        if (status.ready() && status.members().size() > 1 && looking.compareAndSet(false, true)) {
+        if (status.members().size() > 1 && looking.compareAndSet(false, true)) {
             var _ = CompletableFuture.completedFuture(status).thenCompose(tally).thenCompose(found -> actOn(status, found))
                     .whenComplete((_, failure) -> {
                         looking.set(false);
                         if (failure != null) {
-                            log.info("a comparison of the members was cut short, and is made again if this one leads cause={}",
-                                    failure.getMessage());
+                            log.info("a comparison of the members was cut short, and is made again cause={}", failure.getMessage());
                         }
                     });
         }
     }
 
-    private synchronized void forgetOtherTerms(long now) {
-        if (term != now) {
-            term = now;
-            findings.clear();
-            misses.clear();
-            nextHandOver = ticker.nanos();
-        }
-    }
-
     private CompletableFuture<Void> actOn(GroupStatus status, DigestTally found) {
         note(status, found);
-        List<String> odd = found.digests().keySet().stream().filter(node -> found.finding(node).isPresent()).sorted().toList();
-        if (odd.isEmpty()) {
+        countMisses(status, found);
+        List<String> odd = found.digests().keySet().stream().filter(node -> finding(node).isPresent()).sorted().toList();
+        if (odd.isEmpty() || !status.ready()) {
             return CompletableFuture.completedFuture(null);
         }
         return stopRemoval.apply("the metadata of " + String.join(" and ", odd) + " was found to differ from another member's")
@@ -92,19 +85,26 @@ final class DivergenceWatch {
     }
 
     private synchronized void note(GroupStatus status, DigestTally found) {
-        if (term != status.term()) {
-            return;
-        }
-        findings.keySet().retainAll(status.members().stream().map(GroupStatus.Member::node).toList());
-        for (GroupStatus.Member member : status.members()) {
-            String node = member.node();
-            Optional<String> finding = found.finding(node);
-            if (finding.isPresent() && findings.put(node, finding.get()) == null) {
-                log.error("metadata has diverged, and nothing is removed node={} finding=\"{}\"", node, finding.get());
-            } else if (found.majority().contains(node) && findings.remove(node) != null) {
+        List<String> majority = found.majority();
+        outvoted.keySet().retainAll(status.members().stream().map(GroupStatus.Member::node).toList());
+        DigestTally counted = majority.isEmpty() ? found.without(outvoted.keySet()) : found;
+        Map<String, String> now = new HashMap<>();
+        for (String node : counted.digests().keySet()) {
+            counted.finding(node).ifPresent(finding -> now.put(node, finding));
+            if (now.containsKey(node) && finding(node).isEmpty()) {
+                log.error("metadata has diverged node={} finding=\"{}\"", node, now.get(node));
+            } else if (majority.contains(node) && outvoted.remove(node) != null) {
                 log.info("metadata agrees with the majority again node={}", node);
             }
-            if (found.digests().containsKey(node) || !member.healthy() || status.syncing().contains(node)) {
+        }
+        inDoubt.clear();
+        (majority.isEmpty() ? inDoubt : outvoted).putAll(now);
+    }
+
+    private synchronized void countMisses(GroupStatus status, DigestTally found) {
+        for (GroupStatus.Member member : status.members()) {
+            String node = member.node();
+            if (!status.leading() || found.digests().containsKey(node) || DivergedMembers.isAway(status, member)) {
                 misses.remove(node);
             } else if (misses.merge(node, 1, Integer::sum) == MISSES) {
                 log.warn("metadata cannot be compared, so a difference would go unseen node={} tries={} cause=\"{}\"", node, MISSES,
@@ -113,15 +113,20 @@ final class DivergenceWatch {
         }
     }
 
-    /** Of a majority that the leader is not part of, the one that has most of the log. */
+    /** For a leader that is outvoted: of those that answered and are not, the one that has most of the log. */
     private synchronized Optional<NodeId> successor(GroupStatus status, DigestTally found) {
-        List<String> majority = found.majority();
-        if (majority.isEmpty() || majority.contains(status.leader().orElseThrow()) || ticker.nanos() - nextHandOver < 0) {
+        if (status.leader().filter(outvoted::containsKey).isEmpty()
+                || (handedOverIn == status.term() && ticker.nanos() - nextHandOver < 0)) {
             return Optional.empty();
         }
-        nextHandOver = ticker.nanos() + BETWEEN_HAND_OVERS.toNanos();
-        log.warn("this leader hands over, as its metadata differs from that of the majority majority={}", majority);
-        return status.members().stream().filter(member -> majority.contains(member.node()))
+        Optional<NodeId> next = status.members().stream()
+                .filter(member -> found.digests().containsKey(member.node()) && !outvoted.containsKey(member.node()))
                 .max(Comparator.comparingLong(GroupStatus.Member::logIndex)).map(member -> new NodeId(member.node()));
+        next.ifPresent(node -> {
+            handedOverIn = status.term();
+            nextHandOver = ticker.nanos() + BETWEEN_HAND_OVERS.toNanos();
+            log.warn("this leader hands over, as its metadata differs from that of the majority to={}", node);
+        });
+        return next;
     }
 }

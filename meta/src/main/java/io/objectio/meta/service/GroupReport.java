@@ -78,7 +78,7 @@ final class GroupReport {
                             .findFirst());
             long known = index.orElse(status.members().get(i).logIndex());
             members.add(new AdminResponse.Member(node, false, index.isPresent(), known, Optional.of(Math.max(0, committed - known)),
-                    Optional.empty(), damage.apply(node), Optional.empty()));
+                    Optional.empty(), damage.apply(node), diverged.apply(node)));
         }
         return new AdminResponse.MetaStatus(Optional.empty(),
                 answers.stream().flatMap(Optional::stream).mapToLong(AdminResponse.MetaStatus::term).max().orElse(status.term()), committed,

@@ -14,10 +14,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("R47: what a leader does about members that differ")
+@DisplayName("R47: what a member does about members that differ")
 class DivergenceWatchTest {
     private final List<String> done = new ArrayList<>();
     private String states = "";
+    private boolean leading = true;
     private long term = 1;
     private long nanos;
     private final DivergenceWatch watch = new DivergenceWatch(this::status, _ -> CompletableFuture.completedFuture(tally()), _ -> {
@@ -28,10 +29,12 @@ class DivergenceWatchTest {
         return CompletableFuture.failedFuture(new IllegalStateException("it has lost its election"));
     }, () -> nanos);
 
-    /** meta1 leads; a later one has more of the log. */
+    /** As meta1 sees it; a later one has more of the log. */
     private GroupStatus status() {
-        return new GroupStatus(Optional.of("meta1"), true, true, term, 9, IntStream.rangeClosed(1, states.length())
-                .mapToObj(i -> new GroupStatus.Member("meta" + i, "", i == 1, i, 0)).toList(), List.of());
+        return new GroupStatus(Optional.of(leading ? "meta1" : "meta2"), leading, leading, term, 9,
+                IntStream.rangeClosed(1, states.length())
+                        .mapToObj(i -> new GroupStatus.Member("meta" + i, "", i == 1, i, 0)).toList(),
+                List.of());
     }
 
     private DigestTally tally() {
@@ -99,9 +102,22 @@ class DivergenceWatchTest {
     }
 
     @Test
-    void forgetsWhatItFoundInAnEarlierTerm() {
+    void oneThatWasOutvotedAsAFollowerHandsOverEachTimeItIsElectedThoughNoMajorityIsLeft() {
+        leading = false;
+        assertThat(look("baa")).containsExactly(1);
+        assertThat(done).isEmpty();
+
+        leading = true;
+        for (term = 2; term <= 3; term++) {
+            assertThat(look("ba-")).containsExactly(1);
+            assertThat(done).containsExactly("stop", "to meta2");
+        }
+    }
+
+    @Test
+    void oneThatWasOutvotedCastsNoDoubtOnTheLastGoodOne() {
         look("aab");
-        term++;
-        assertThat(look("aa-")).isEmpty();
+        assertThat(look("a-b")).containsExactly(3);
+        assertThat(done).containsExactly("stop");
     }
 }
