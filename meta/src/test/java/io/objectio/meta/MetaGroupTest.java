@@ -245,7 +245,7 @@ class MetaGroupTest {
     }
 
     @Test
-    @DisplayName("R14, R47: a member that has left out an entry is named unasked, stops removal for as long as it is there, and does not stay leader")
+    @DisplayName("R14, R47: a member that has left out an entry is named unasked, stops removal for as long as it is there, and as leader answers nothing and gives way")
     void namesAMemberThatHasDiverged() throws Exception {
         MetaConfig odd = configs.get((nodes.indexOf(leader()) + 1) % 3);
         Path state = odd.directory().resolve("state");
@@ -274,9 +274,17 @@ class MetaGroupTest {
         assertThat(fixture.ask(leader().address(), new AdminRequest.ResumeGc())).isInstanceOf(AdminResponse.GcStatus.class);
         await("and stopped again", () -> stoppedFor(odd));
 
+        NodeFixture.Node outvoted = nodes.getLast();
+        await("it knows", () -> outvoted.rpc().call(outvoted.address(), new AdminRequest.GetMetaStatus(), Duration.ofSeconds(20))
+                .join() instanceof AdminResponse.MetaStatus own && own.members().stream().anyMatch(one -> one.diverged().isPresent()));
         var transfer = new AdminRequest.TransferLeader(Optional.of(odd.node()));
         await("it has led", () -> askLeader(transfer) instanceof AdminResponse.GroupChanged(var done, var _) && done);
-        await("and has given way", () -> status().leader().filter(node -> !node.equals(odd.node().name())).isPresent()
+        await("it has given way, and told nothing from its rows", () -> {
+            Message answer = fixture.send(outvoted.address(), new MetaRequest.ListBuckets(Optional.empty(), Optional.empty(), 1)).join();
+            assertThat(answer).isNotInstanceOf(MetaResponse.BucketPage.class);
+            return answer instanceof MetaResponse.LeaderIs;
+        });
+        await("its successor names it", () -> status().leader().filter(node -> !node.equals(odd.node().name())).isPresent()
                 && status().members().stream().filter(member -> member.diverged().isPresent()).map(AdminResponse.Member::name).toList()
                         .equals(List.of(odd.node().name())));
     }

@@ -187,7 +187,7 @@ record Problem(boolean urgent, String what, String next) {
                         bringBack(member, standalone)));
             } else if (member.diverged().isPresent()) {
                 problems.add(new Problem(member.leader(), "Metadata node " + member.name() + " " + member.diverged().get()
-                        + (member.leader() ? "; it leads, and clients may get wrong answers." : "."),
+                        + (member.leader() ? "; it leads, and clients get no answers, or may get wrong ones." : "."),
                         (meta.members().stream().filter(other -> other.healthy() && other.diverged().isEmpty()).count() > members / 2
                                 ? "make it anew, and keep its folder"
                                 : "make none anew yet; bring back those that are down") + ": docs/operations.md, Metadata nodes"));

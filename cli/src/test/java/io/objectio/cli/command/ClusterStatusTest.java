@@ -416,7 +416,7 @@ class ClusterStatusTest {
         statusWith(meta2HasDiverged("meta1"));
         assertThat(console.out).contains("YELLOW", "2 of 3 members healthy", "meta2 differs from the rest.", "make it anew");
         statusWith(meta2HasDiverged("meta2"));
-        assertThat(console.out).contains("RED", "clients may get wrong answers");
+        assertThat(console.out).contains("RED", "it leads, and clients get no answers");
         statusWith(new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 9, meta2HasDiverged("meta1").members().subList(0, 2)));
         assertThat(console.out).contains("make none anew yet").doesNotContain("make it anew");
     }

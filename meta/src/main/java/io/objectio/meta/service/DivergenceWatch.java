@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Every member compares the members' states, unasked, and so knows who is odd when it comes to lead (R47, decision 0056). A leader stops all removal at any
- * difference, as the one that is wrong would have shards erased that it does not know; if it is outvoted it hands over, as it would answer clients from
- * its rows. Any thread; nothing waits.
+ * difference, as the one that is wrong would have shards erased that it does not know; if it is outvoted it is fenced, and hands over.
+ * Any thread; nothing waits.
  */
 final class DivergenceWatch {
     static final Duration PERIOD = Duration.ofSeconds(1);
@@ -29,12 +29,14 @@ final class DivergenceWatch {
     static final Duration BETWEEN_HAND_OVERS = Duration.ofSeconds(15);
     private static final Logger log = LoggerFactory.getLogger(DivergenceWatch.class);
 
+    private final String self;
     private final Supplier<GroupStatus> group;
     private final Function<GroupStatus, CompletableFuture<DigestTally>> tally;
     private final Function<String, CompletableFuture<?>> stopRemoval;
     private final Function<NodeId, CompletableFuture<Void>> handOver;
     private final Ticker ticker;
     private final AtomicBoolean looking = new AtomicBoolean();
+    private volatile boolean fenced;
     // Under this object's lock:
     /** Findings that a majority stood behind. They hold until that node is part of one, as a digest never heals. */
     private final Map<String, String> outvoted = new HashMap<>();
@@ -45,8 +47,9 @@ final class DivergenceWatch {
     private long nextHandOver;
 
     /** stopRemoval: gets the reason, at each look that finds a difference. */
-    DivergenceWatch(Supplier<GroupStatus> group, Function<GroupStatus, CompletableFuture<DigestTally>> tally,
+    DivergenceWatch(String self, Supplier<GroupStatus> group, Function<GroupStatus, CompletableFuture<DigestTally>> tally,
             Function<String, CompletableFuture<?>> stopRemoval, Function<NodeId, CompletableFuture<Void>> handOver, Ticker ticker) {
+        this.self = self;
         this.group = group;
         this.tally = tally;
         this.stopRemoval = stopRemoval;
@@ -58,6 +61,9 @@ final class DivergenceWatch {
     synchronized Optional<String> finding(String node) {
         return Optional.ofNullable(outvoted.getOrDefault(node, inDoubt.get(node)));
     }
+
+    /** Is this member outvoted, so that its rows are no answer to anybody? Cheap. */
+    boolean fenced() { return fenced; }
 
     /** Every {@link #PERIOD}. */
     void tick() {
@@ -99,6 +105,7 @@ final class DivergenceWatch {
         }
         inDoubt.clear();
         (majority.isEmpty() ? inDoubt : outvoted).putAll(now);
+        fenced = outvoted.containsKey(self);
     }
 
     private synchronized void countMisses(GroupStatus status, DigestTally found) {
@@ -115,7 +122,7 @@ final class DivergenceWatch {
 
     /** For a leader that is outvoted: of those that answered and are not, the one that has most of the log. */
     private synchronized Optional<NodeId> successor(GroupStatus status, DigestTally found) {
-        if (status.leader().filter(outvoted::containsKey).isEmpty()
+        if (!fenced
                 || (handedOverIn == status.term() && ticker.nanos() - nextHandOver < 0)) {
             return Optional.empty();
         }

@@ -106,7 +106,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.removed = new RemovedDisks(reads, around.rpc(), around.ticker());
         replica.onApplied(this::stateChanged);
         this.group = new GroupAdmin(metaLog, callers, config.faultSwitches(), around);
-        this.divergence = new DivergenceWatch(member::status, new DivergedMembers(metaLog, around.rpc())::tally, this::stopRemoval,
+        this.divergence = new DivergenceWatch(member.node().name(), member::status, new DivergedMembers(metaLog, around.rpc())::tally,
+                this::stopRemoval,
                 to -> member.transferLeadership(Optional.of(to)), ticker);
         this.admin = new AdminService(config, metaLog, reads, walks, cache, heartbeats, desk, orphans, group, divergence, around);
         this.reach = new LeaderReach(member::status, to -> member.transferLeadership(Optional.of(to)), around.rpc(), callers,
@@ -236,6 +237,10 @@ public final class MetaService implements RpcHandler, AutoCloseable {
 
     private CompletionStage<MetaResponse> answer(MetaRequest request, RpcPeer peer) {
         callers.asked(peer, ticker.nanos());
+        if (divergence.fenced() && !(request instanceof MetaRequest.OfGroup) && metaLog.member().status().leading()) {
+            return CompletableFuture.completedFuture(
+                    new MetaResponse.Failed(MetaError.NO_QUORUM, "this leader's metadata differs from the majority's, and it hands over"));
+        }
         return switch (request) {
             case MetaRequest.Submit submit when submit.mutation() instanceof Mutation.RegisterOsd osd -> register(submit, osd);
             case MetaRequest.Submit submit -> submit(submit);

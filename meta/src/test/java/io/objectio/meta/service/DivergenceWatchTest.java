@@ -21,7 +21,7 @@ class DivergenceWatchTest {
     private boolean leading = true;
     private long term = 1;
     private long nanos;
-    private final DivergenceWatch watch = new DivergenceWatch(this::status, _ -> CompletableFuture.completedFuture(tally()), _ -> {
+    private final DivergenceWatch watch = new DivergenceWatch("meta1", this::status, _ -> CompletableFuture.completedFuture(tally()), _ -> {
         done.add("stop");
         return CompletableFuture.completedFuture(null);
     }, to -> {
@@ -95,6 +95,7 @@ class DivergenceWatchTest {
         assertThat(look("abb--")).containsExactly(1, 2, 3);
         assertThat(done).containsExactly("stop");
         assertThat(look("abc")).containsExactly(1, 2, 3);
+        assertThat(watch.fenced()).isFalse();
         assertThat(done).containsExactly("stop");
         assertThat(watch.finding("meta2")).contains("differs at log index 9 from meta1 and meta3, and no majority tells which is right");
 
@@ -111,6 +112,7 @@ class DivergenceWatchTest {
         for (term = 2; term <= 3; term++) {
             assertThat(look("ba-")).containsExactly(1);
             assertThat(done).containsExactly("stop", "to meta2");
+            assertThat(watch.fenced()).isTrue();
         }
     }
 
