@@ -68,7 +68,7 @@ final class DivergenceWatch {
     /** Every {@link #PERIOD}. */
     void tick() {
         GroupStatus status = group.get();
-        if (status.members().size() > 1 && looking.compareAndSet(false, true)) {
+        if (looking.compareAndSet(false, true)) {
             var _ = CompletableFuture.completedFuture(status).thenCompose(tally).thenCompose(found -> actOn(status, found))
                     .whenComplete((_, failure) -> {
                         looking.set(false);

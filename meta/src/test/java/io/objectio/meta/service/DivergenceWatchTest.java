@@ -117,6 +117,13 @@ class DivergenceWatchTest {
     }
 
     @Test
+    void oneThatIsLeftAsTheWholeGroupIsFencedNoMore() {
+        look("baa");
+        assertThat(look("b")).isEmpty();
+        assertThat(watch.fenced()).isFalse();
+    }
+
+    @Test
     void oneThatWasOutvotedCastsNoDoubtOnTheLastGoodOne() {
         look("aab");
         assertThat(look("a-b")).containsExactly(3);
