@@ -58,6 +58,8 @@ class SoleSurvivorTest {
         for (int i = 0; i < COMMANDS; i++) {
             leader.putNow("acknowledged " + i);
         }
+        // A link that is renamed under the copy would be left out, which no kill does.
+        Members.await("all have the last entry", () -> members.stream().allMatch(member -> member.state().commands().size() == COMMANDS));
         List<Path> folders = new ArrayList<>();
         for (RaftMemberConfig config : configs) {
             folders.add(Trees.copy(config.directory(), shared.resolve("left").resolve(config.node().name())));
