@@ -206,6 +206,8 @@ final class MembersCare implements AutoCloseable {
             // Of another member's time here: MovedMembers must not take it for this one's word.
             Files.deleteIfExists(StoreFile.in(folder.get()));
             MetaNode node = member.start(group.config(member, folder.get(), new Begin.AsNewcomer(invitation)));
+            // The group counts it before its place is noted. Should the process end in between, MovedMembers finds it by this copy.
+            group.keepStoreFile(member);
             joining.join(group.peer(member), invitation.incarnation(), () -> node.isMember() || !member.works());
             if (!node.isMember()) {
                 throw new IOException("it has failed, or its folder has gone, before it had caught up");

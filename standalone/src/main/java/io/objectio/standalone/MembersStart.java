@@ -3,8 +3,6 @@ package io.objectio.standalone;
 import io.objectio.common.exit.ExitCode;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.meta.MetaConfig;
-import io.objectio.meta.raft.FolderCopy;
-import io.objectio.meta.raft.LogPosition;
 import io.objectio.meta.raft.RaftMember;
 import io.objectio.meta.raft.RaftMemberConfig.Begin;
 import java.io.IOException;
@@ -101,7 +99,8 @@ final class MembersStart {
 
     /** Of a minority, the one with the latest log, if going on without the others is wanted. */
     private MetadataMember survivor(List<MetadataMember> there) throws StartRefused {
-        MetadataMember latest = there.stream().max(Comparator.comparing(MembersStart::last)).orElse(members.getFirst());
+        MetadataMember latest = there.stream().max(Comparator.comparing(member -> MovedMembers.last(member.folder())))
+                .orElse(members.getFirst());
         if (there.isEmpty() || config.survivor().isEmpty()) {
             // Not REFUSED: disks that are mounted late may be there at the next try.
             throw new StartRefused(ExitCode.FAILED, "the names of all objects are kept on " + members.size() + " disks, and only "
@@ -115,15 +114,5 @@ final class MembersStart {
                                     + latest.folder() + ". So it does where such a start has ended before the others were made anew."));
         }
         return latest;
-    }
-
-    /** Read from its log: after a power cut the link in its folder may say less. */
-    private static LogPosition last(MetadataMember member) {
-        try {
-            return FolderCopy.lastOf(member.folder());
-        } catch (IOException | StartRefused e) {
-            log.warn("a metadata member's log cannot be read node={} folder={}", member.node(), member.folder(), e);
-            return LogPosition.NONE;
-        }
     }
 }

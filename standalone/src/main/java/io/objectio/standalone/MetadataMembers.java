@@ -134,7 +134,8 @@ final class MetadataMembers implements AutoCloseable {
                 .forEach(member -> threads.execute(() -> keepStoreFile(member)));
     }
 
-    private void keepStoreFile(MetadataMember member) {
+    /** Waits for that member's disk. */
+    void keepStoreFile(MetadataMember member) {
         try {
             Path folder = member.folder();
             synchronized (storeFileLocks.computeIfAbsent(folder, _ -> new Object())) {

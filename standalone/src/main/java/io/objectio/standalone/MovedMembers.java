@@ -2,6 +2,8 @@ package io.objectio.standalone;
 
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.StartRefused;
+import io.objectio.meta.raft.FolderCopy;
+import io.objectio.meta.raft.LogPosition;
 import io.objectio.meta.raft.RaftMember;
 import io.objectio.meta.raft.RaftMember.Life;
 import java.io.IOException;
@@ -16,13 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds metadata members whose disks are mounted elsewhere than at the last run. Another folder counts only if its own copy of the store file has the member where the
+ * Finds metadata members whose disks are mounted elsewhere than at the last run, or that were being made anew when it ended. Another folder counts only if its own copy of the store file has the member where the
  * store has it: an earlier life, left on a disk that was given up, has it elsewhere, and several of those would be a majority that knows old names. Of those that count, and the
- * one at the noted path, the latest life is taken.
+ * one at the noted path, the one with the latest log is taken: a new life that has not caught up must not hide what the last one knew.
  */
 final class MovedMembers {
     private static final Logger log = LoggerFactory.getLogger(MovedMembers.class);
-    private static final Comparator<Life> LATER = Comparator.comparingInt(Life::generation).thenComparingLong(Life::incarnation);
+    private static final Comparator<Map.Entry<Path, Life>> LATER = Comparator.<Map.Entry<Path, Life>>comparingInt(
+            one -> one.getValue().generation()).thenComparing(one -> last(one.getKey()))
+            .thenComparingLong(one -> one.getValue().incarnation());
 
     private MovedMembers() {}
 
@@ -37,7 +41,7 @@ final class MovedMembers {
         for (StoreFile.Member member : store.members()) {
             Path folder = lives.entrySet().stream().filter(one -> one.getValue().node().equals(member.node()))
                     .filter(one -> one.getKey().equals(member.folder()) || wasThere(one.getKey(), data, store, member))
-                    .max(Map.Entry.<Path, Life>comparingByValue(LATER).thenComparing(one -> one.getKey().equals(member.folder())))
+                    .max(LATER.thenComparing(one -> one.getKey().equals(member.folder())))
                     .map(Map.Entry::getKey).orElse(member.folder());
             if (!folder.equals(member.folder())) {
                 log.info("metadata member found at another path node={} before={} after={}", member.node(), member.folder(), folder);
@@ -48,6 +52,16 @@ final class MovedMembers {
     }
 
     static boolean holds(Path folder, NodeId node) { return life(folder).filter(life -> life.node().equals(node)).isPresent(); }
+
+    /** Read from its log: after a power cut the link in its folder may say less. */
+    static LogPosition last(Path folder) {
+        try {
+            return FolderCopy.lastOf(folder);
+        } catch (IOException | StartRefused e) {
+            log.warn("a metadata member's log cannot be read folder={}", folder, e);
+            return LogPosition.NONE;
+        }
+    }
 
     private static Optional<Life> life(Path folder) {
         try {

@@ -16,10 +16,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -55,6 +58,26 @@ class MetadataOnDisksIT {
         try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
             readsEverything(client);
             put(client, 1);
+            readsEverything(client);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("S2: it ends just as a member made anew is taken in, and starts without two others: the new one is found, and counts")
+    void knowsThePlaceOfAMemberAsSoonAsTheGroupCountsIt() throws Exception {
+        Path data = folder.resolve("data");
+        try (StandaloneProcess store = StandaloneProcess.start(data, "--meta-members", "5"); S3Client client = Clients.aws(store)) {
+            client.createBucket(request -> request.bucket(BUCKET));
+            put(client, 3);
+            Files.move(home(data).getParent(), folder.resolve("gone"));
+            store.says("done: take in meta5").get(1, TimeUnit.MINUTES);
+            store.kill();
+        }
+        for (Path home : homes(data).subList(0, 2)) {
+            Trees.remove(home);
+        }
+        try (StandaloneProcess store = StandaloneProcess.start(data); S3Client client = Clients.aws(store)) {
             readsEverything(client);
         }
     }
@@ -98,10 +121,11 @@ class MetadataOnDisksIT {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     @Tag("long")
-    @DisplayName("A member and its earlier life change paths while it is stopped: the later life is started")
-    void takesTheLatestLifeWhereverItIs() throws Exception {
+    @DisplayName("A member and its earlier life change paths while it is stopped: the later life is started, if it has caught up")
+    void takesTheLatestLifeWhereverItIs(boolean caughtUp) throws Exception {
         Path data = folder.resolve("data");
         Path first;
         try (StandaloneProcess store = StandaloneProcess.start(data, "--meta-members", "5")) {
@@ -115,8 +139,12 @@ class MetadataOnDisksIT {
         Path noted = home(data);
         Path later = Files.move(noted, data.resolve(noted.startsWith(data.resolve("disk8")) ? "disk7" : "disk8").resolve("metadata"));
         Files.move(folder.resolve("earlier"), noted);
+        if (!caughtUp) {
+            Trees.remove(later.resolve("snapshots"));
+            Trees.remove(later.resolve("raft"));
+        }
         try (StandaloneProcess store = StandaloneProcess.start(data)) {
-            assertThat(home(data)).isEqualTo(later);
+            assertThat(home(data)).as(store.text()).isEqualTo(caughtUp ? later : noted);
             assertThat(store.text()).doesNotContain("made anew");
         }
     }
