@@ -8,11 +8,14 @@ import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.DevClusterProcess;
 import io.objectio.it.cluster.OperatorCli;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,8 +71,10 @@ class HostsFallSilentIT {
                 S3Client client = cluster.clientWithoutRetries(0)) {
             client.createBucket(request -> request.bucket(BUCKET));
             // The first groups may have been made of two hosts. They spread within seconds, but only while they are empty.
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
-                    OperatorCli.run(cluster.data(), "cluster", "status", "-o", "json").out()).containsPattern("\"crowded_groups\" ?: ?0"));
+            // That takes two moves, with a round of the leader between them, and no status counts an empty group.
+            AtomicLong ended = new AtomicLong();
+            await().atMost(Duration.ofMinutes(1)).during(Duration.ofSeconds(3))
+                    .until(() -> ended.getAndSet(moves(cluster, "EndMove")) == moves(cluster, "BeginMove"));
             assertThat(OperatorCli.run(cluster.data(), "repair", "pause").exitCode()).isZero();
             Runnable fault = killed ? () -> cluster.kill("osd2") : () -> cluster.silence("osd2");
 
@@ -92,6 +97,10 @@ class HostsFallSilentIT {
             cluster.kill("osd1");
             assertThat(client.getObjectAsBytes(request -> request.bucket(BUCKET).key("large")).asByteArrayUnsafe()).isEqualTo(bytes);
         }
+    }
+
+    private static long moves(DevClusterProcess cluster, String step) throws IOException {
+        return Files.readAllLines(cluster.data().resolve("meta1/log")).stream().filter(line -> line.contains("command=" + step)).count();
     }
 
     private static InputStream halfWay(byte[] bytes, Runnable fault) {
