@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -67,12 +69,27 @@ class MetadataOnDisksIT {
     @DisplayName("S2: it ends just as a member made anew is taken in, and starts without two others: the new one is found, and counts")
     void knowsThePlaceOfAMemberAsSoonAsTheGroupCountsIt() throws Exception {
         Path data = folder.resolve("data");
+        Map<Path, String> whileItJoined = new HashMap<>();
         try (StandaloneProcess store = StandaloneProcess.start(data, "--meta-members", "5"); S3Client client = Clients.aws(store)) {
             client.createBucket(request -> request.bucket(BUCKET));
             put(client, 3);
+            var joins = store.says("metadata group changes: take in meta5");
+            var noted = store.says("metadata member made anew node=meta5");
             Files.move(home(data).getParent(), folder.resolve("gone"));
-            store.says("done: take in meta5").get(1, TimeUnit.MINUTES);
-            store.kill();
+            // A kill here might also come before it has the last entry of the change, without which Ratis does not let it vote.
+            joins.get(1, TimeUnit.MINUTES);
+            for (String place : List.of("disk6/metadata", "disk7/metadata", "disk8/metadata", "")) {
+                Path file = data.resolve(place).resolve("store");
+                if (Files.exists(file)) {
+                    whileItJoined.put(file, Files.readString(file));
+                }
+            }
+            noted.get(1, TimeUnit.MINUTES);
+            assertThat(store.stop()).as(store.text()).isZero();
+        }
+        Files.deleteIfExists(home(data).resolve("store"));
+        for (Map.Entry<Path, String> file : whileItJoined.entrySet()) {
+            Files.writeString(file.getKey(), file.getValue());
         }
         for (Path home : homes(data).subList(0, 2)) {
             Trees.remove(home);
