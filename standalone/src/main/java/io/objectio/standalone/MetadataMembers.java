@@ -131,18 +131,20 @@ final class MetadataMembers implements AutoCloseable {
     /** Remembers the store beside each member, for the case that DIR is lost. Waits for no disk. */
     void keepStoreFiles() {
         members.stream().filter(member -> !alone() && member.running().isPresent())
-                .forEach(member -> threads.execute(() -> keepStoreFile(member)));
+                .forEach(member -> threads.execute(() -> {
+                    try {
+                        keepStoreFile(member);
+                    } catch (IOException e) {
+                        log.warn("the store file is not kept beside this metadata member folder={}", member.folder(), e);
+                    }
+                }));
     }
 
     /** Waits for that member's disk. */
-    void keepStoreFile(MetadataMember member) {
-        try {
-            Path folder = member.folder();
-            synchronized (storeFileLocks.computeIfAbsent(folder, _ -> new Object())) {
-                directory.copyTo(folder);
-            }
-        } catch (IOException e) {
-            log.warn("the store file is not kept beside this metadata member folder={}", member.folder(), e);
+    void keepStoreFile(MetadataMember member) throws IOException {
+        Path folder = member.folder();
+        synchronized (storeFileLocks.computeIfAbsent(folder, _ -> new Object())) {
+            directory.copyTo(folder);
         }
     }
 
