@@ -14,8 +14,10 @@ import java.util.BitSet;
 public final class BufferRegion {
     /** Capacities are multiples of this. */
     private static final int UNIT_BYTES = 16 << 10;
-    /** Cold buffers go round in so much of the front: more than the 32 MiB that cores of today's servers share as their last cache. */
+    /** Cold buffers go round in so much: more than the 32 MiB that cores of today's servers share as their last cache. */
     static final int ROUND_BYTES = 48 << 20;
+    /** The round begins behind this. From the front it drove the other takers to memory that nobody had touched, and each new page held a client up for milliseconds. */
+    static final int WARM_BYTES = 8 << 20;
 
     private final MemorySegment memory;
     private final int units;
@@ -66,7 +68,8 @@ public final class BufferRegion {
     }
 
     private synchronized int claimCold(int count) {
-        int first = claim(nextCold + count > Math.min(units, ROUND_BYTES / UNIT_BYTES) ? 0 : nextCold, count);
+        boolean roundEnds = nextCold + count > Math.min(units, (WARM_BYTES + ROUND_BYTES) / UNIT_BYTES);
+        int first = claim(Math.max(WARM_BYTES / UNIT_BYTES, roundEnds ? 0 : nextCold), count);
         if (first < 0) {
             first = claim(0, count);
         }

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** No two takers ever have the same byte, and memory that came back is used again. */
@@ -74,15 +75,28 @@ class BufferRegionTest {
     }
 
     @Test
-    void coldBuffersGoRoundAtTheFrontOfALargeRegion() {
+    void coldBuffersGoRoundBehindTheFrontOfALargeRegion() {
         BufferRegion large = new BufferRegion(2L * BufferRegion.ROUND_BYTES);
         long front = address(large.take(CELL));
-        int free = BufferRegion.ROUND_BYTES / CELL - 1;
-        for (int i = 0; i < 3 * free; i++) {
+        int round = BufferRegion.ROUND_BYTES / CELL;
+        for (int i = 0; i < 3 * round; i++) {
             ByteBuffer cold = large.takeCold(CELL);
-            assertThat(address(cold) - front).isEqualTo((long) CELL * (1 + i % free));
+            assertThat(address(cold) - front).isEqualTo(BufferRegion.WARM_BYTES + (long) CELL * (i % round));
             large.give(cold);
         }
+    }
+
+    @Test
+    @DisplayName("R23: a client's read gets the memory that it had before, whatever a rebuild holds")
+    void coldBuffersDriveNobodyToUntouchedMemory() {
+        BufferRegion large = new BufferRegion(2L * BufferRegion.ROUND_BYTES);
+        ByteBuffer before = large.take(CELL);
+        large.give(before);
+        for (int held = 0; held < 2 * BufferRegion.ROUND_BYTES; held += CELL) {
+            ByteBuffer _ = large.takeCold(CELL);
+        }
+
+        assertThat(address(large.take(CELL))).isEqualTo(address(before));
     }
 
     @Test
