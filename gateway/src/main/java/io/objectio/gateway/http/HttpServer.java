@@ -19,6 +19,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.objectio.common.lifecycle.Liveness;
+import io.objectio.common.lifecycle.ShortSlices;
 import io.objectio.common.ops.AcceptFailures;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
@@ -62,7 +63,8 @@ public final class HttpServer implements AutoCloseable {
     /** tls: what to show over https; empty: plain http. */
     public HttpServer(HttpConfig config, Optional<TlsCertificates> tls, RequestHandler handler, Clock clock, RandomSource random) {
         this.tls = tls;
-        ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("s3-request-", 0).factory());
+        ExecutorService threads = Executors
+                .newThreadPerTaskExecutor(ShortSlices.threads(Thread.ofVirtual().name("s3-request-", 0).factory()));
         this.shared = new Shared(config, handler, clock, new RequestIds(random), threads, ConcurrentHashMap.newKeySet(),
                 Admission.ofThisProcess(), new AtomicBoolean());
         boolean epoll = Epoll.isAvailable();
@@ -70,7 +72,7 @@ public final class HttpServer implements AutoCloseable {
         int loopCount = config.eventLoopThreads() > 0
                 ? config.eventLoopThreads()
                 : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        this.loops = new MultiThreadIoEventLoopGroup(loopCount, new DefaultThreadFactory("s3-io", true), io);
+        this.loops = new MultiThreadIoEventLoopGroup(loopCount, ShortSlices.threads(new DefaultThreadFactory("s3-io", true)), io);
         this.watched = Liveness.ofThisProcess().watch(loops);
         this.channelType = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }

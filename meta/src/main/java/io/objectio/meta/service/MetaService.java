@@ -7,6 +7,7 @@ import io.objectio.common.id.DiskId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.lifecycle.FaultHandler;
 import io.objectio.common.lifecycle.LowPriority;
+import io.objectio.common.lifecycle.ShortSlices;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Scheduler;
@@ -96,7 +97,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                 new RemovalWork(config.removal()), firstStart, ticker);
         this.desk = new RepairDesk(() -> metaLog.member().status().term(), () -> metaLog.member().status().ready(), metaLog::submit,
                 Thread::startVirtualThread, cache, ticker);
-        this.reads = new FreshReads(metaLog, config.readThreads(), Thread.ofPlatform().name("meta-read-", 0).daemon().factory(), faults);
+        this.reads = new FreshReads(metaLog, config.readThreads(),
+                ShortSlices.threads(Thread.ofPlatform().name("meta-read-", 0).daemon().factory()), faults);
         this.walks = new FreshReads(metaLog, config.readThreads(), LowPriority.threads("meta-walk-"), faults);
         this.atDesk = new FreshReads(metaLog, 1, Thread.ofPlatform().name("meta-desk").daemon().factory(), faults);
         this.polls = new LongPolls(metaLog, cache, reads, scheduler, config.maxWaiting());

@@ -194,7 +194,7 @@ public final class DiskStoreOpener {
                     CloseNote.matches(new DiskNotes(io, root), current.mountCount(), shardLog));
             StoreParts parts = new StoreParts(timed, layout, superblock, index, shardLog, health, ticker, space, memory, gathered,
                     errors.computeIfAbsent(current.disk(), disk -> new ErrorLog(disk.toString())),
-                    new WorkPool("read-" + name, config.readThreads(), config.maxQueuedReads(), ticker),
+                    WorkPool.foreground("read-" + name, config.readThreads(), config.maxQueuedReads(), ticker),
                     WorkPool.background("back-" + name, BACKGROUND_READS, config.maxQueuedReads(), ticker),
                     new WorkPool("file-" + name, config.fileThreads(), WorkPool.UNBOUNDED, ticker),
                     WorkPool.background("mend-" + name, config.fileThreads(), WorkPool.UNBOUNDED, ticker), feeder, maker,

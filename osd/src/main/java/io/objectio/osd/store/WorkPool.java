@@ -1,5 +1,6 @@
 package io.objectio.osd.store;
 
+import io.objectio.common.lifecycle.ShortSlices;
 import io.objectio.common.lifecycle.VitalPool;
 import io.objectio.common.lifecycle.LowPriority;
 import io.objectio.common.time.Ticker;
@@ -44,9 +45,14 @@ final class WorkPool implements AutoCloseable {
         this(threads, maxQueued, ticker, Thread.ofPlatform().name(name + "-", 0).daemon().factory());
     }
 
-    /** For what may wait while clients are served. */
+    /** For the short reads that clients wait for. */
+    static WorkPool foreground(String name, int threads, int maxQueued, Ticker ticker) {
+        return new WorkPool(threads, maxQueued, ticker, ShortSlices.threads(Thread.ofPlatform().name(name + "-", 0).daemon().factory()));
+    }
+
+    /** For what may wait while clients are served. Its slices are short too, or the disk would be idle while other work in the background computes. */
     static WorkPool background(String name, int threads, int maxQueued, Ticker ticker) {
-        return new WorkPool(threads, maxQueued, ticker, LowPriority.threads(name + "-"));
+        return new WorkPool(threads, maxQueued, ticker, ShortSlices.threads(LowPriority.threads(name + "-")));
     }
 
     private WorkPool(int threads, int maxQueued, Ticker ticker, ThreadFactory factory) {
