@@ -10,7 +10,7 @@ import java.lang.management.ManagementFactory;
  */
 final class ProcessorShare {
     /** The rest is for what is charged to the same quota and not to us: the kernel's threads, a virtual disk. */
-    private static final double SHARE = 0.65;
+    private static final double SHARE = 0.75;
     /** Either way, of all processors. Linux counts in hundredths of a second, and a quota holds for a tenth. */
     private static final long REMEMBERED_NANOS = 10_000_000;
     /** A look adds up all threads. */

@@ -16,14 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0033, 0041).
+ * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0033, 0041, 0057).
  *
  * <pre>
  * a read or write for repair, where          does
  * no client has read for two seconds         go at once
  * the device seeks, and another is at work   wait for its end, or for half a second of it
- * it is a read, and 2 MiB are being read     wait for some of it to end; what is slow or hangs counts for a tenth of a second
- * it is a write, and two are not synced yet  wait for one of the syncs, for as long; go on with 1 MiB at most
+ * it is a read, and 4 MiB are being read     wait for some of it to end; what is slow or hangs counts for a tenth of a second
+ * it is a write, and two are not synced yet  wait for one of the syncs, for as long; go on with 704 KiB at most
  * a client reads, or processors are short    wait, for at most 10 ms a MiB
  * </pre>
  *
@@ -32,12 +32,12 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: any. A client's read takes no lock here: a thread of low priority might hold it.
  */
 final class RightOfWay {
-    /** What a client finds before it in the device's queue; twice as much was no faster. */
-    private static final int READ_ROOM_BYTES = DiskStore.MAX_READ_BYTES;
+    /** What a client finds before it in the device's queue; with one read the device waits for a thread after each, and four were no faster. */
+    private static final int READ_ROOM_BYTES = 2 * DiskStore.MAX_READ_BYTES;
     /** With one, the device waits for threads between the steps of a sync, which cost a tenth of the rate. */
     private static final int WRITES_AT_ONCE = 2;
-    /** A device may answer no read while it flushes, which takes a virtual disk 1.5 ms for so much. */
-    private static final int SYNC_BYTES = 1 << 20;
+    /** A third of a piece, in whole granules. A device may answer no read while it flushes, which takes a virtual disk 1 to 1.5 ms a MiB, and two writes may share a flush. */
+    private static final int SYNC_BYTES = 704 << 10;
     private static final Duration ROOM_TURN = Duration.ofMillis(100);
     /** Some sixty seeks. */
     private static final Duration ARM_TURN = Duration.ofMillis(500);

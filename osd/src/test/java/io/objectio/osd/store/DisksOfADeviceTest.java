@@ -37,7 +37,8 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
         try (DiskStore busy = filled(root); DiskStore beside = filled(other)) {
             disk.hangOnlyReads();
             CompletableFuture<ShardRead> held = busy.readInBackground(Shards.id(2), 0, PIECE);
-            await().until(() -> disk.hangs("back-" + root.getFileName() + "-"));
+            CompletableFuture<ShardRead> alsoHeld = busy.readInBackground(Shards.id(2), 0, PIECE);
+            await().until(() -> disk.hangs("back-" + root.getFileName() + "-0") && disk.hangs("back-" + root.getFileName() + "-1"));
             Runnable endHeld = disk.hangNoMore();
 
             CompletableFuture<ShardRead> small = beside.readInBackground(Shards.id(1), 0, 3000);
@@ -52,7 +53,7 @@ class DisksOfADeviceTest extends FaultyStoreFixture {
                 endHeld.run();
             }
 
-            for (CompletableFuture<ShardRead> read : List.of(held, small, large)) {
+            for (CompletableFuture<ShardRead> read : List.of(held, alsoHeld, small, large)) {
                 release(read);
             }
             assertThat(get(many).parts().getFirst()).isPresent();

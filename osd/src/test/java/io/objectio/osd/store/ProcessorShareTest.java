@@ -24,17 +24,17 @@ class ProcessorShareTest {
     }
 
     @Test
-    void isNeverExceededBelowItsShareOfAllProcessors() { assertThat(exceededIn(1000, 2.5)).isZero(); }
+    void isNeverExceededBelowItsShareOfAllProcessors() { assertThat(exceededIn(1000, 2.9)).isZero(); }
 
     @Test
-    void isExceededAboveThat() { assertThat(exceededIn(1000, 2.7)).isGreaterThan(990); }
+    void isExceededAboveThat() { assertThat(exceededIn(1000, 3.1)).isGreaterThan(990); }
 
     @Test
     void idleHourBuysLessThanHalfOfAQuotasPeriod() {
         now.addAndGet(3_600_000 * MILLI);
         assertThat(share.restNanos()).isZero();
 
-        assertThat(exceededIn(100, 4)).isBetween(65, 75);
+        assertThat(exceededIn(100, 4)).isBetween(55, 65);
     }
 
     @Test

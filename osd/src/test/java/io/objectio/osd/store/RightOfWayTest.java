@@ -174,9 +174,9 @@ class RightOfWayTest {
     }
 
     @Test
-    void besideClientsTwoMiBAreReadAtATime() {
+    void besideClientsFourMiBAreReadAtATime() {
         clientHasRead();
-        beginReads(10, MIB / 4);
+        beginReads(10, MIB / 2);
         assertThat(begun).hasValue(8);
 
         held.getFirst().complete(null);
@@ -201,7 +201,7 @@ class RightOfWayTest {
         clientHasRead();
         List<CompletableFuture<Void>> logged = beginLog();
         List<CompletableFuture<Void>> _ = beginLog();
-        beginReads(4, MIB / 2);
+        beginReads(4, MIB);
         assertThat(begun).hasValue(6);
         try (DiskFile file = new FaultyDisk().open(Path.of("/shard"), DiskIo.Mode.CREATE_LARGE)) {
             FutureTask<Boolean> write = new FutureTask<>(() -> way.writeForRepair(file, ByteBuffer.allocateDirect(MIB), 0));
@@ -239,7 +239,7 @@ class RightOfWayTest {
 
     @ParameterizedTest(name = "clients: {0}, seeks: {1}")
     @CsvSource({"true, false, 6", "true, true, 2", "false, false, 1"})
-    void pieceIsSyncedByTheMiBOnlyBesideClientsOfFlash(boolean clients, boolean seeks, int writesAndSyncs) throws DiskIoException {
+    void pieceIsSyncedInStepsOnlyBesideClientsOfFlash(boolean clients, boolean seeks, int writesAndSyncs) throws DiskIoException {
         if (seeks) {
             deviceHasSought();
         }
@@ -263,7 +263,7 @@ class RightOfWayTest {
     @Test
     void readsThatHangDoNotStopTheOtherDisksOfTheDevice() {
         clientHasRead();
-        beginReads(5, MIB / 2);
+        beginReads(5, MIB);
         assertThat(begun).hasValue(4);
 
         now.addAndGet(100 * MILLI);
@@ -277,7 +277,7 @@ class RightOfWayTest {
             now.addAndGet(100 * MILLI);
             return way.forRepair(MIB, now::get);
         });
-        beginReads(5, MIB / 2);
+        beginReads(5, MIB);
 
         assertThat(begun).hasValue(4);
     }
@@ -288,7 +288,7 @@ class RightOfWayTest {
         assertThatThrownBy(() -> way.forRepair(MIB, () -> {
             throw new IllegalStateException("broken");
         })).hasMessage("broken");
-        beginReads(4, MIB / 2);
+        beginReads(4, MIB);
 
         assertThat(begun).hasValue(4);
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rebuilt small shards that come together: beside clients about a MiB of them share a sync, without clients all. */
+/** Rebuilt small shards that come together: beside clients about 700 KiB of them share a sync, without clients all. */
 class ShortSyncsTest extends FaultyStoreFixture {
     @Override
     DiskStoreConfig config() {
@@ -28,7 +28,7 @@ class ShortSyncsTest extends FaultyStoreFixture {
     }
 
     @ParameterizedTest(name = "clients: {0}, {1} shards of {2} KiB, {3} in a sync")
-    @CsvSource({"true, 12, 250, 4", "true, 9, 300, 3", "true, 3, 1000, 1", "false, 12, 250, 12"})
+    @CsvSource({"true, 12, 170, 4", "true, 9, 230, 3", "true, 3, 1000, 1", "false, 12, 250, 12"})
     @DisplayName("R21, R23: wherever the power is cut, whole syncs of shards were answered, and these are there")
     void powerCutAtEachStep(boolean clients, int count, int kiB, int inASync) throws Exception {
         Set<Integer> storedByCut = new TreeSet<>();
@@ -60,13 +60,13 @@ class ShortSyncsTest extends FaultyStoreFixture {
 
     @ParameterizedTest(name = "clients: {0}")
     @CsvSource({"true, 4, 8", "false, 12, 12"})
-    @DisplayName("R23: beside clients the first sync of 3 MiB takes one turn's shards or two, and without them all")
+    @DisplayName("R23: beside clients the first sync of 2 MiB takes one turn's shards or two, and without them all")
     void firstSyncIsShort(boolean clients, int least, int most) throws Exception {
         try (DiskStore store = open()) {
             prepare(store, clients);
             disk.failOn(Call.SYNC, new DiskLayout(root).segment(1)::equals, 1, DiskIoException.Kind.FAILED, false);
 
-            assertThat(rebuild(store, 12, 250 << 10)).hasSizeBetween(least, most);
+            assertThat(rebuild(store, 12, 170 << 10)).hasSizeBetween(least, most);
         }
     }
 

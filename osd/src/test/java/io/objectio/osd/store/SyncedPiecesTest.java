@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Beside clients each MiB of a rebuilt large shard is synced, and without them the whole file. */
+/** Beside clients a rebuilt large shard is synced in steps, and without them the whole file. */
 class SyncedPiecesTest extends FaultyStoreFixture {
     private static final int PIECE = 2 << 20;
     private static final ShardId SHARD = Shards.id(7);
@@ -67,11 +67,11 @@ class SyncedPiecesTest extends FaultyStoreFixture {
                         stored ? ShardVerification.Intact.class : ShardVerification.Absent.class);
             }
         }
-        assertThat(at).as("four writes, their syncs and the log's record were cut").isGreaterThan(9);
+        assertThat(at).as("six writes, their syncs and the log's record were cut").isGreaterThan(13);
     }
 
     @Test
-    @DisplayName("R23: the second MiB has a sync of its own; that it fails once fails the shard and the disk")
+    @DisplayName("R23: the second step has a sync of its own; that it fails once fails the shard and the disk")
     void failedSyncOfAPieceIsNotForgotten() throws Exception {
         try (DiskStore store = open()) {
             disk.failOn(Call.SYNC, path -> path.startsWith(new DiskLayout(root).large()), 1, DiskIoException.Kind.FAILED, true);

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -32,8 +31,6 @@ final class Gate {
     private static final long TARGET_NANOS = Duration.ofSeconds(10).toNanos();
     /** Without an answer for so long it is no limit that holds repair up. */
     private static final long UNANSWERED_NANOS = Duration.ofSeconds(10).toNanos();
-    /** For the first calls of a process classes are loaded and memory is touched, which no priority holds back: one goes for so long, then two. */
-    private static final long COLD_NANOS = Duration.ofMillis(500).toNanos();
 
     /** A disk that failed: how often in a row, until when it is left alone, and why. */
     private record Ban(int failures, long until, String why) {}
@@ -79,7 +76,6 @@ final class Gate {
     private final Set<String> answered = new HashSet<>();
     private final GateQueue queue = new GateQueue();
     private final RateLimit rate;
-    private OptionalLong firstAt = OptionalLong.empty();
     private int calls;
     private long endedAt;
     private long waitingSince;
@@ -206,7 +202,7 @@ final class Gate {
         } finally {
             queue.leave(ticket);
             // Where all places are taken, the end of a call wakes them.
-            if (calls < callsAllowed(ticker.nanos())) {
+            if (calls < pace.calls()) {
                 changed.signalAll();
             }
             lock.unlock();
@@ -214,7 +210,7 @@ final class Gate {
     }
 
     private boolean couldGo(GateQueue.Call call, long now) {
-        return calls < callsAllowed(now) && waitNanos(call, now) <= 0
+        return calls < pace.calls() && waitNanos(call, now) <= 0
                 && call.bytes().keySet().stream().allMatch(one -> running.getOrDefault(one, 0) < config.callsPerDisk());
     }
 
@@ -232,7 +228,6 @@ final class Gate {
         if (calls == 0 && now - endedAt > RESTED_NANOS) {
             answered.clear();
         }
-        firstAt = OptionalLong.of(firstAt.orElse(now));
         waitingSince = calls == 0 ? now : waitingSince;
         calls++;
         lastEndangered = call.endangered();
@@ -245,11 +240,6 @@ final class Gate {
         });
         rate.went(call.allBytes(), now);
         return new Pass(Set.copyOf(call.bytes().keySet()), call.endangered(), now);
-    }
-
-    private int callsAllowed(long now) {
-        long steps = (now - firstAt.orElse(now)) / COLD_NANOS;
-        return steps < 2 ? Math.min(pace.calls(), 1 + (int) steps) : pace.calls();
     }
 
     private RateLimit ofDisk(DiskId disk) {
@@ -343,9 +333,6 @@ final class Gate {
             }
             if (calls < pace.calls() && running.containsValue(config.callsPerDisk())) {
                 return "at its limit of " + config.callsPerDisk() + " calls at a time for a disk";
-            }
-            if (firstAt.isPresent() && callsAllowed(now) < pace.calls()) {
-                return "begins slowly: its first second loads code, which clients would feel";
             }
             return pace.reason();
         } finally {

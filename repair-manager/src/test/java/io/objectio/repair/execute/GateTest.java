@@ -173,21 +173,18 @@ class GateTest {
         assertThat(more.get()).as("waited until all was paused").isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, 1", "499, 1", "500, 2", "999, 2", "1000, 4"})
-    @DisplayName("R23: the first calls of a process go one at a time, then two, whatever clients bear")
-    void beginsGently(long millis, int allowed) throws Exception {
+    @Test
+    @DisplayName("R23: the first rebuild of a process has as many calls as the pace allows, from its first moment on")
+    void waitsForNoTimeToPass() throws Exception {
         Gate gate = gate(0, 0);
         for (int i = 0; i < 5; i++) {
             gate.enter(disk(7), to(7, 1, false)).orElseThrow().end("osd7", NOBODY);
         }
-        now.addAndGet(Duration.ofMillis(millis).toNanos());
-        for (int target = 1; target <= allowed; target++) {
+        for (int target = 1; target <= 4; target++) {
             assertThat(gate.enter(disk(target), to(target, 1, false))).isPresent();
         }
 
         FutureTask<Optional<Gate.Pass>> more = waiting(gate, to(8, 1, false));
-        assertThat(gate.reason().startsWith("begins slowly")).as(gate.reason()).isEqualTo(millis < 1000);
         gate.limits(true, 0);
 
         assertThat(more.get()).as("waited until all was paused").isEmpty();
