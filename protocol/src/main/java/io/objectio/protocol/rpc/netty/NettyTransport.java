@@ -18,7 +18,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.objectio.common.lifecycle.Liveness;
 import io.objectio.common.lifecycle.LowPriority;
-import io.objectio.common.lifecycle.ShortSlices;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +61,7 @@ public final class NettyTransport implements AutoCloseable {
         return new NettyTransport(false, eventLoops, usualThreads());
     }
 
-    private static ThreadFactory usualThreads() { return ShortSlices.threads(Thread.ofPlatform().name("rpc-", 0).daemon().factory()); }
+    private static ThreadFactory usualThreads() { return Thread.ofPlatform().name("rpc-", 0).daemon().factory(); }
 
     /** Further loops of the same kind, of {@link LowPriority}: for connections that may wait while clients are served. The caller closes them. */
     public NettyTransport startBackground(int eventLoops) {
