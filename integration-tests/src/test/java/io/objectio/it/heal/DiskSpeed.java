@@ -48,6 +48,15 @@ final class DiskSpeed {
 
     /** Of the disk, past the page cache, as most of what a rebuild reads is not in it. */
     Rates readFourWriteOne() throws IOException {
+        return readFourWriteOne(false);
+    }
+
+    /** Bytes written in a second where each MiB is synced, as a rebuild beside clients has to: a device may answer no read while it flushes. */
+    double withShortSyncs() throws IOException {
+        return readFourWriteOne(true).sustained();
+    }
+
+    private Rates readFourWriteOne(boolean syncEachPiece) throws IOException {
         OpenOption direct = FileDiskIo.direct().orElseThrow();
         Path written = folder.resolve("write");
         long before = Ticker.system().nanos();
@@ -62,6 +71,9 @@ final class DiskSpeed {
                     source.read(piece.clear());
                 }
                 target.write(piece.clear());
+                if (syncEachPiece) {
+                    target.force(false);
+                }
                 if (done == BURST_PIECES) {
                     target.force(true);
                     burst = rate(done, before);

@@ -98,7 +98,7 @@ class HealDrillIT {
                     double rate = heal(store, disk, probe, quiet);
                     rest(store);
                     DiskSpeed.Rates after = speed.readFourWriteOne();
-                    compare(rate, before.meanWith(after));
+                    compare(rate, before.meanWith(after), speed.withShortSyncs());
                     before = after;
                     // The next loss is of a disk that has everything, beside one that came back and was swept.
                     Files.move(store.data().resolve(disk + ".gone"), store.data().resolve(disk));
@@ -131,11 +131,12 @@ class HealDrillIT {
         }
     }
 
-    private void compare(double rate, DiskSpeed.Rates machine) {
+    private void compare(double rate, DiskSpeed.Rates machine, double withShortSyncs) {
         double ratio = rate / machine.sustained();
         promised.judge("rebuilt", "%.1f MiB/s over all, %.2f of the %.0f that the machine reads and writes in sequence"
                 .formatted(rate / (1 << 20), ratio, machine.sustained() / (1 << 20)), "0.5", ratio >= 0.5);
         say("beside the machine's first 128 MiB", "%.2f of %.0f".formatted(rate / machine.burst(), machine.burst() / (1 << 20)));
+        say("beside a sync for each MiB", "%.2f of %.0f".formatted(rate / withShortSyncs, withShortSyncs / (1 << 20)));
     }
 
     /** Says its figures; bytes made in a second, from the first shard to the last. */
