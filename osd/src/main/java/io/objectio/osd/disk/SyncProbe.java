@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the faster way to make a group of a log durable, by writing small ones both ways in turn to a file of the disk. All directories of one device
- * go the way that was found first, so that noise does not make them differ. Threads: any; the caller's may hang with the disk.
+ * go the way that was found first, so that noise does not make them differ. It also tells what a sync costs there at least. Threads: any; the caller's may hang with the disk.
  */
 public final class SyncProbe {
     private static final Logger log = LoggerFactory.getLogger(SyncProbe.class);
@@ -29,6 +29,7 @@ public final class SyncProbe {
     private final DiskIo io;
     private final Ticker ticker;
     private final Map<Long, SyncMethod> found = new ConcurrentHashMap<>();
+    private final Map<Long, Long> shortest = new ConcurrentHashMap<>();
 
     public SyncProbe(DiskIo io, Ticker ticker) {
         this.io = io;
@@ -46,6 +47,11 @@ public final class SyncProbe {
             log.warn("log syncs not measured path={} cause=\"{}\"", folder, e.getMessage());
             return SyncMethod.FDATASYNC;
         }
+    }
+
+    /** Of all syncs that were measured on the device: the others may have waited for those of disks that opened at the same time. Zero if there was none. */
+    public long shortestNanos(long device) {
+        return shortest.getOrDefault(device, 0L);
     }
 
     private SyncMethod probe(Path path) throws DiskIoException {
@@ -81,16 +87,19 @@ public final class SyncProbe {
         long plainNanos = middle(plain, rounds);
         long directNanos = middle(direct, rounds);
         SyncMethod chosen = plainNanos > CLEARLY * directNanos ? SyncMethod.DIRECT : SyncMethod.FDATASYNC;
-        SyncMethod first = found.putIfAbsent(cached.identity().device(), chosen);
-        log.info("log syncs measured path={} fdatasyncMicros={} directMicros={} chosen={}", path.getParent(), plainNanos / 1000,
-                directNanos / 1000, first == null ? chosen : first);
+        long device = cached.identity().device();
+        SyncMethod first = found.putIfAbsent(device, chosen);
+        log.info("log syncs measured path={} fdatasyncMicros={} directMicros={} shortestMicros={} chosen={}", path.getParent(),
+                plainNanos / 1000, directNanos / 1000, shortestNanos(device) / 1000, first == null ? chosen : first);
         return first == null ? chosen : first;
     }
 
     private long time(DiskFile file, ByteBuffer group, long at) throws DiskIoException {
         long began = ticker.nanos();
         file.writeDurably(new ByteBuffer[]{group.duplicate()}, at);
-        return ticker.nanos() - began;
+        long nanos = ticker.nanos() - began;
+        shortest.merge(file.identity().device(), nanos, Math::min);
+        return nanos;
     }
 
     private static long middle(long[] nanos, int count) {

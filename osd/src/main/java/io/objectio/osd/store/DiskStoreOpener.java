@@ -203,7 +203,8 @@ public final class DiskStoreOpener {
                     new WorkPool("watch-" + name, 1, WATCH_QUEUE, ticker),
                     reads, writes, method,
                     ways.computeIfAbsent(superblock.device(),
-                            _ -> new RightOfWay(root.toString(), ticker, processors::restNanos, LockSupport::parkNanos)));
+                            device -> new RightOfWay(root.toString(), ticker, () -> syncs.shortestNanos(device), processors::restNanos,
+                                    LockSupport::parkNanos)));
             DiskIdentity identity = new DiskIdentity(current.disk(), current.cluster(), current.osd(), current.incarnation(),
                     new DiskMount(current.openings()), current.highestGeneration(), root, current.created());
             LogDiskStore store = new LogDiskStore(parts, config, identity, status, large);

@@ -16,14 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0033, 0041, 0057).
+ * Lets clients' reads of one device go before the work of repair, within milliseconds; the repair manager's own pace takes seconds (docs/decisions/0014, 0033, 0041, 0057, 0058).
  *
  * <pre>
  * a read or write for repair, where          does
  * no client has read for two seconds         go at once
  * the device seeks, and another is at work   wait for its end, or for half a second of it
  * it is a read, and 4 MiB are being read     wait for some of it to end; what is slow or hangs counts for a tenth of a second
- * it is a write, and two are not synced yet  wait for one of the syncs, for as long; go on with 704 KiB at most
+ * it is a write, and two are not synced yet  wait for one of the syncs, for as long; go on with 704 KiB at most, if syncs are cheap
  * a client reads, or processors are short    wait, for at most 10 ms a MiB
  * </pre>
  *
@@ -38,6 +38,8 @@ final class RightOfWay {
     private static final int WRITES_AT_ONCE = 2;
     /** A third of a piece, in whole granules. A device may answer no read while it flushes, which takes a virtual disk 1 to 1.5 ms a MiB, and two writes may share a flush. */
     private static final int SYNC_BYTES = 704 << 10;
+    /** What the bytes of such a step take. Where an empty sync takes longer, as on flash without a capacitor, steps spare clients little and cost much of the rate. */
+    private static final long DEAR_SYNC_NANOS = 1_000_000;
     private static final Duration ROOM_TURN = Duration.ofMillis(100);
     /** Some sixty seeks. */
     private static final Duration ARM_TURN = Duration.ofMillis(500);
@@ -59,6 +61,7 @@ final class RightOfWay {
 
     private final String disk;
     private final Ticker ticker;
+    private final LongSupplier shortestSync;
     private final LongSupplier processorsRest;
     private final LongConsumer pause;
     private final RepairRoom reads;
@@ -74,8 +77,13 @@ final class RightOfWay {
     private volatile long clientAt;
     private volatile long repairWroteAt;
 
-    /** disk: one on the device, for the log; processorsRest: as {@link ProcessorShare#restNanos}; pause: holds its thread for about so many nanoseconds. */
-    RightOfWay(String disk, Ticker ticker, LongSupplier processorsRest, LongConsumer pause) {
+    /**
+     * @param disk           one on the device, for the log
+     * @param shortestSync   of the device, in nanoseconds; zero while it is not known
+     * @param processorsRest as {@link ProcessorShare#restNanos}
+     * @param pause          holds its thread for about so many nanoseconds
+     */
+    RightOfWay(String disk, Ticker ticker, LongSupplier shortestSync, LongSupplier processorsRest, LongConsumer pause) {
         this.disk = disk;
         this.ticker = ticker;
         this.reads = new RepairRoom(ticker, READ_ROOM_BYTES, ROOM_TURN);
@@ -83,6 +91,7 @@ final class RightOfWay {
         this.arm = new RepairRoom(ticker, 1, ARM_TURN);
         this.device = new SeekDetector(ticker.nanos());
         this.ahead = new ReadAheadChoice(ticker);
+        this.shortestSync = shortestSync;
         this.processorsRest = processorsRest;
         this.pause = pause;
         this.clientAt = ticker.nanos() - CLIENTS_NANOS;
@@ -160,9 +169,9 @@ final class RightOfWay {
     /** Whether shards are being rebuilt onto the device. */
     boolean repairWrites() { return ticker.nanos() - repairWroteAt < REPAIR_NANOS; }
 
-    /** How many rebuilt bytes may share a sync now. On a device that seeks, a sync costs more than its bytes do. */
+    /** How many rebuilt bytes may share a sync now: any number where a sync costs more than its bytes do. */
     int syncBytes() {
-        return noClients() || seeks() ? Integer.MAX_VALUE : SYNC_BYTES;
+        return noClients() || seeks() || shortestSync.getAsLong() > DEAR_SYNC_NANOS ? Integer.MAX_VALUE : SYNC_BYTES;
     }
 
     /**

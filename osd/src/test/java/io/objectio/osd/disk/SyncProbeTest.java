@@ -48,6 +48,17 @@ class SyncProbeTest {
     }
 
     @Test
+    void theShortestSyncOfEitherWayIsKnownOfItsDeviceAlone() throws DiskIoException {
+        disk.createDirectories(FOLDER);
+        long device = disk.identify(FOLDER).orElseThrow().device();
+
+        assertThat(choose(2900, 3000)).isEqualTo(SyncMethod.FDATASYNC);
+
+        assertThat(probe.shortestNanos(device)).isEqualTo(2_900_000);
+        assertThat(probe.shortestNanos(device + 1)).isZero();
+    }
+
+    @Test
     void aLittleFasterIsNotWorthReadingFromTheDiskAgain() throws DiskIoException {
         disk.createDirectories(FOLDER);
 

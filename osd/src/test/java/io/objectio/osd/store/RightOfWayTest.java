@@ -34,13 +34,15 @@ class RightOfWayTest {
     private final AtomicInteger begun = new AtomicInteger();
     private final List<CompletableFuture<Void>> held = new ArrayList<>();
     private final AtomicInteger pauses = new AtomicInteger();
+    private volatile long shortestSync;
     private volatile long processorsFreeAt;
     private volatile Runnable afterPause = () -> {};
-    private final RightOfWay way = new RightOfWay("disk", now::get, () -> Math.max(0, processorsFreeAt - now.get()), nanos -> {
-        pauses.incrementAndGet();
-        now.addAndGet(nanos);
-        afterPause.run();
-    });
+    private final RightOfWay way = new RightOfWay("disk", now::get, () -> shortestSync, () -> Math.max(0, processorsFreeAt - now.get()),
+            nanos -> {
+                pauses.incrementAndGet();
+                now.addAndGet(nanos);
+                afterPause.run();
+            });
 
     @AfterEach
     void endReads() { held.forEach(read -> read.complete(null)); }
@@ -237,9 +239,12 @@ class RightOfWayTest {
         assertThat(begun).hasValue(2);
     }
 
-    @ParameterizedTest(name = "clients: {0}, seeks: {1}")
-    @CsvSource({"true, false, 6", "true, true, 2", "false, false, 1"})
-    void pieceIsSyncedInStepsOnlyBesideClientsOfFlash(boolean clients, boolean seeks, int writesAndSyncs) throws DiskIoException {
+    @ParameterizedTest(name = "clients: {0}, seeks: {1}, a sync takes {2} us")
+    @CsvSource({"true, false, 0, 6", "true, false, 900, 6", "true, false, 1100, 2", "true, true, 0, 2", "false, false, 0, 1",
+            "false, false, 1100, 1"})
+    void pieceIsSyncedInStepsOnlyBesideClientsWhereSyncsAreCheap(boolean clients, boolean seeks, int syncMicros, int writesAndSyncs)
+            throws DiskIoException {
+        shortestSync = syncMicros * 1000L;
         if (seeks) {
             deviceHasSought();
         }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.checksum.Crc;
 import io.objectio.common.id.ShardId;
+import io.objectio.common.time.Clock;
+import io.objectio.common.time.RandomSource;
 import io.objectio.osd.disk.DiskIoException;
 import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.DiskState;
@@ -13,6 +15,7 @@ import io.objectio.osd.disk.FaultyDisk.Loss;
 import io.objectio.osd.index.MemoryIndexes;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +81,22 @@ class SyncedPiecesTest extends FaultyStoreFixture {
 
             assertThat(rebuild(store, true, true)).isInstanceOf(WriteResult.Unavailable.class);
             assertThat(store.stats().state()).isEqualTo(DiskState.FAILED);
+        }
+    }
+
+    @ParameterizedTest(name = "a sync at the opening took {0} us")
+    @CsvSource({"200, Unavailable", "3000, Stored"})
+    @DisplayName("R23: a disk whose syncs were slow when it opened has one for each piece, so that a third is never made")
+    void slowSyncsAreFew(int micros, String result) throws Exception {
+        AtomicLong perLook = new AtomicLong(micros * 1000L);
+        DiskStoreOpener opener = new DiskStoreOpener(disk, indexes, Clock.system(), () -> nanos.addAndGet(perLook.get()),
+                RandomSource.seeded(2),
+                memory, ledger);
+        try (DiskStore store = opener.open(root, CLUSTER, CONFIG, (_, _, _) -> {})) {
+            perLook.set(0);
+            disk.failOn(Call.SYNC, path -> path.startsWith(new DiskLayout(root).large()), 2, DiskIoException.Kind.FAILED, true);
+
+            assertThat(rebuild(store, true, true).getClass().getSimpleName()).isEqualTo(result);
         }
     }
 
