@@ -194,9 +194,19 @@ final class MetadataCopies implements AutoCloseable {
             return true;
         } catch (ExecutionException | TimeoutException e) {
             if (copy.making().state() != Future.State.FAILED) {
-                log.warn("the metadata cannot be copied to this disk disk={}", disk, e);
+                notCopied(disk, e);
             }
             return false;
+        }
+    }
+
+    /** What disks do is a line. Only a fault of ours gets its stack. */
+    private static void notCopied(Path disk, Exception failure) {
+        if (failure instanceof TimeoutException || failure.getCause() instanceof IOException) {
+            log.warn("the metadata cannot be copied to this disk disk={} cause=\"{}\"", disk,
+                    Objects.toString(failure.getCause(), "no end within " + PATIENCE.toSeconds() + " s"));
+        } else {
+            log.error("copying the metadata failed disk={}", disk, failure);
         }
     }
 

@@ -75,6 +75,7 @@ class MetadataFolderIT {
             }
             store.signal("CONT");
             awaitStatus(store, "YELLOW", "1 of 3 copies of the metadata are up to date");
+            assertThat(store.text()).containsPattern("cannot be copied to this disk disk=\\S+ cause=\".+\"").doesNotContain("\tat ");
 
             for (Path copy : copies) {
                 Files.move(copy, folder.resolve(copy.getParent().getFileName()));
