@@ -2,6 +2,10 @@ package io.objectio.meta.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.objectio.common.buffer.Bytes;
 import io.objectio.meta.raft.GroupStatus;
 import java.util.ArrayList;
@@ -10,12 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 @DisplayName("R47: what a member does about members that differ")
 class DivergenceWatchTest {
+    /** Other tests log in this process at the same time. */
+    private static final String SILENT = "no answer to this test";
+
     private final List<String> done = new ArrayList<>();
     private String states = "";
     private boolean leading = true;
@@ -42,7 +51,7 @@ class DivergenceWatchTest {
         Map<String, String> silent = new HashMap<>();
         for (int i = 0; i < states.length(); i++) {
             if (states.charAt(i) == '-') {
-                silent.put("meta" + (i + 1), "no answer");
+                silent.put("meta" + (i + 1), SILENT);
             } else {
                 digests.put("meta" + (i + 1), Bytes.of(new byte[]{(byte) states.charAt(i)}));
             }
@@ -64,6 +73,31 @@ class DivergenceWatchTest {
             assertThat(look(alike)).isEmpty();
             assertThat(done).isEmpty();
         }
+    }
+
+    @Test
+    void warnsOnceOfAFollowerThatCouldNotBeComparedTwentyTimesInARow() {
+        assertThat(warningsAfter("aa-", 19)).isEmpty();
+        look("aaa");
+        assertThat(warningsAfter("aa-", 19)).isEmpty();
+        assertThat(warningsAfter("aa-", 1)).singleElement().asString().contains("cannot be compared", "node=meta3");
+        assertThat(warningsAfter("aa-", 40)).isEmpty();
+
+        leading = false;
+        assertThat(warningsAfter("a-a", 20)).as("only a leader knows who is away").isEmpty();
+    }
+
+    private List<String> warningsAfter(String now, int looks) {
+        Logger logger = (Logger) LoggerFactory.getLogger(DivergenceWatch.class);
+        ListAppender<ILoggingEvent> written = new ListAppender<>();
+        written.list = new CopyOnWriteArrayList<>();
+        written.start();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(written);
+        IntStream.range(0, looks).forEach(_ -> look(now));
+        logger.detachAppender(written);
+        logger.setLevel(null);
+        return written.list.stream().map(ILoggingEvent::getFormattedMessage).filter(line -> line.contains(SILENT)).toList();
     }
 
     @Test
