@@ -116,7 +116,18 @@ final class MetadataMembers implements AutoCloseable {
         }
         List<CompletableFuture<Void>> ready = members.stream().flatMap(member -> member.running().stream()).map(MetaNode::whenReady)
                 .toList();
-        Standalone.await(firstReady(ready), "the metadata service to be ready");
+        Standalone.await(firstReady(ready), "the metadata service to be ready",
+                () -> whyNotReady(anyRunning().filter(MetaNode::leading).isPresent(),
+                        members.stream().filter(member -> member.running().isEmpty()).map(MetadataMember::folder).toList()));
+    }
+
+    /** Of a start that found a majority. missing: folders of the members that do not run. */
+    static Optional<String> whyNotReady(boolean hasLeader, List<Path> missing) {
+        return hasLeader || missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Its members elect no leader without those in " + missing
+                        + ", perhaps as one that was made anew just before the store ended has no vote yet."
+                        + " Bring one of these disks back; if all are lost, docs/standalone.md says how to go on.");
     }
 
     /** Fails only when all have: one that the group has taken out is stopped at once, often before the others have a leader. */

@@ -47,6 +47,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,7 +107,7 @@ final class Standalone implements DaemonProcess.Service {
                 osd.start();
             }
             await(CompletableFuture.allOf(osds.stream().map(OsdNode::registered).toArray(CompletableFuture[]::new)),
-                    "OSDs to register with " + meta);
+                    "OSDs to register with " + meta, Optional::empty);
             // Only while the OSDs serve: a verification that outlasts a restart would find all shards out of reach.
             meta.serveCli(resources);
             if (!roster.store().formed()) {
@@ -186,12 +187,14 @@ final class Standalone implements DaemonProcess.Service {
         return owner.add("rpc of " + name, new MemoryRpc(network, role, name, ticker, scheduler, MAX_PENDING));
     }
 
-    static void await(CompletableFuture<Void> future, String what) throws StartRefused, InterruptedException {
+    /** cause: as far as it is known when the time is over, with what to do. */
+    static void await(CompletableFuture<Void> future, String what, Supplier<Optional<String>> cause)
+            throws StartRefused, InterruptedException {
         try {
             future.get(READY_WITHIN.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new StartRefused(ExitCode.TIMED_OUT,
-                    "waited " + READY_WITHIN.toSeconds() + " s for " + what + ". The log says what hangs.", e);
+                    "waited " + READY_WITHIN.toSeconds() + " s for " + what + ". " + cause.get().orElse("The log says what hangs."), e);
         } catch (java.util.concurrent.ExecutionException e) {
             throw new StartRefused(ExitCode.FAILED, "failed while waiting for " + what + ": " + e.getCause(), e);
         }

@@ -2,6 +2,7 @@ package io.objectio.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
@@ -18,6 +19,15 @@ class MetadataMembersTest {
         assertThat(ready).isNotDone();
         other.complete(null);
         assertThat(ready).isCompleted();
+    }
+
+    @Test
+    void missingMembersAreBlamedOnlyWhereNobodyLeads() {
+        List<Path> missing = List.of(Path.of("/d2/metadata"), Path.of("/d4/metadata"));
+
+        assertThat(MetadataMembers.whyNotReady(false, missing).orElseThrow()).contains("/d2/metadata", "/d4/metadata", "Bring one");
+        assertThat(MetadataMembers.whyNotReady(true, missing)).isEmpty();
+        assertThat(MetadataMembers.whyNotReady(false, List.of())).isEmpty();
     }
 
     @Test
