@@ -4,12 +4,15 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import io.objectio.common.time.Ticker;
+import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +24,8 @@ import org.slf4j.LoggerFactory;
 public final class ShortSlices {
     /** Just below the shortest that Linux gives by itself. Still shorter ones helped no client, and cost a busy store more switches. */
     static final long SLICE_NANOS = 600_000;
+    /** A call for each request cost a busy store 1.5 % of its GETs. */
+    static final long BETWEEN_CARRIERS_NANOS = 10_000_000;
 
     private static final Logger log = LoggerFactory.getLogger(ShortSlices.class);
     /** Of struct sched_attr in its first version, as sched_setattr(2) has it. */
@@ -48,26 +53,37 @@ public final class ShortSlices {
         return linker.defaultLookup().find("syscall")
                 .map(place -> linker.downcallHandle(place,
                         FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_LONG, JAVA_LONG),
-                        Linker.Option.firstVariadicArg(1), Linker.Option.critical(true)));
+                        Linker.Option.firstVariadicArg(1)));
     }
 
-    /** The threads of another factory, each of which asks as it begins. */
+    /** The threads of another factory, each of which asks as it begins. Virtual ones ask for their few carriers, so where they are many only some do. */
     public static ThreadFactory threads(ThreadFactory plain) {
+        return threads(plain, Ticker.system(), ShortSlices::ask);
+    }
+
+    static ThreadFactory threads(ThreadFactory plain, Ticker ticker, Runnable ask) {
+        AtomicLong due = new AtomicLong(ticker.nanos());
         return work -> plain.newThread(() -> {
-            ask();
+            long now = ticker.nanos();
+            if (!Thread.currentThread().isVirtual() || now - due.get() >= 0) {
+                due.set(now + BETWEEN_CARRIERS_NANOS);
+                ask.run();
+            }
             work.run();
         });
     }
 
-    /** For the calling thread, for good. A virtual one asks for its carrier, at the cost of one system call where that has asked before. */
+    /** For the calling thread or its carrier, for good. */
     private static void ask() {
-        MemorySegment attributes = MemorySegment.ofArray(new long[ATTRIBUTE_BYTES / Long.BYTES]);
-        if (call(SCHED_GETATTR, attributes, ATTRIBUTE_BYTES) && attributes.get(JAVA_INT, POLICY_AT) == SCHED_OTHER
-                && attributes.get(JAVA_LONG, RUNTIME_AT) > SLICE_NANOS) {
-            attributes.set(JAVA_LONG, FLAGS_AT, RESET_ON_FORK);
-            attributes.set(JAVA_LONG, RUNTIME_AT, SLICE_NANOS);
-            if (!call(SCHED_SETATTR, attributes, 0)) {
-                log.debug("the thread keeps its slices");
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment attributes = arena.allocate(ATTRIBUTE_BYTES, Long.BYTES);
+            if (call(SCHED_GETATTR, attributes, ATTRIBUTE_BYTES) && attributes.get(JAVA_INT, POLICY_AT) == SCHED_OTHER
+                    && attributes.get(JAVA_LONG, RUNTIME_AT) > SLICE_NANOS) {
+                attributes.set(JAVA_LONG, FLAGS_AT, RESET_ON_FORK);
+                attributes.set(JAVA_LONG, RUNTIME_AT, SLICE_NANOS);
+                if (!call(SCHED_SETATTR, attributes, 0)) {
+                    log.debug("the thread keeps its slices");
+                }
             }
         }
     }

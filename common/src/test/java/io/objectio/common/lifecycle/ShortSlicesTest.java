@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,19 @@ class ShortSlicesTest {
     @Test
     void virtualThreadAsksForItsCarrier() throws Exception {
         assertThat(on(ShortSlices.threads(Thread.ofVirtual().factory()), ShortSlicesTest::seen).slice()).isEqualTo(ShortSlices.SLICE_NANOS);
+    }
+
+    @Test
+    void ofManyVirtualThreadsFewAskAndOfPlatformThreadsAll() throws Exception {
+        AtomicLong now = new AtomicLong(-5);
+        AtomicInteger asked = new AtomicInteger();
+        ThreadFactory virtual = ShortSlices.threads(Thread.ofVirtual().factory(), now::get, asked::incrementAndGet);
+        ThreadFactory platform = ShortSlices.threads(PLAIN, now::get, asked::incrementAndGet);
+
+        assertThat(List.of(on(virtual, asked::get), on(virtual, asked::get))).containsExactly(1, 1);
+        now.addAndGet(ShortSlices.BETWEEN_CARRIERS_NANOS);
+        assertThat(List.of(on(virtual, asked::get), on(virtual, asked::get))).containsExactly(2, 2);
+        assertThat(List.of(on(platform, asked::get), on(platform, asked::get))).containsExactly(3, 4);
     }
 
     @Test
