@@ -49,13 +49,19 @@ class SyncedPiecesTest extends FaultyStoreFixture {
     @EnumSource(Loss.class)
     @DisplayName("A power cut at any step of a rebuild beside clients leaves the whole shard, or none and no answer that it is stored")
     void powerCutAtEachStep(Loss loss) throws Exception {
+        assertThat(cutEachStep(loss, 0)).as("six writes, their syncs and the log's record were cut").isGreaterThan(13);
+        assertThat(cutEachStep(loss, 3000)).as("where syncs are dear: two writes, their syncs and the log's record").isGreaterThan(5);
+    }
+
+    /** Returns how many cuts it took until the shard was answered. */
+    private int cutEachStep(Loss loss, int syncMicros) throws Exception {
         int at = 0;
         boolean stored = false;
         while (!stored) {
             assertThat(++at).as("steps of one shard").isLessThan(40);
             FaultyDisk copy = disk.copy();
             MemoryIndexes with = indexes.copy();
-            try (DiskStore store = open(copy, with)) {
+            try (DiskStore store = openWithSyncsOf(syncMicros, copy, with)) {
                 copy.cutPowerAt(at);
                 stored = rebuild(store, true, true) instanceof WriteResult.Stored;
                 if (!copy.powerIsCut()) {
@@ -70,7 +76,7 @@ class SyncedPiecesTest extends FaultyStoreFixture {
                         stored ? ShardVerification.Intact.class : ShardVerification.Absent.class);
             }
         }
-        assertThat(at).as("six writes, their syncs and the log's record were cut").isGreaterThan(13);
+        return at;
     }
 
     @Test
@@ -88,16 +94,20 @@ class SyncedPiecesTest extends FaultyStoreFixture {
     @CsvSource({"200, Unavailable", "3000, Stored"})
     @DisplayName("R23: a disk whose syncs were slow when it opened has one for each piece, so that a third is never made")
     void slowSyncsAreFew(int micros, String result) throws Exception {
-        AtomicLong perLook = new AtomicLong(micros * 1000L);
-        DiskStoreOpener opener = new DiskStoreOpener(disk, indexes, Clock.system(), () -> nanos.addAndGet(perLook.get()),
-                RandomSource.seeded(2),
-                memory, ledger);
-        try (DiskStore store = opener.open(root, CLUSTER, CONFIG, (_, _, _) -> {})) {
-            perLook.set(0);
+        try (DiskStore store = openWithSyncsOf(micros, disk, indexes)) {
             disk.failOn(Call.SYNC, path -> path.startsWith(new DiskLayout(root).large()), 2, DiskIoException.Kind.FAILED, true);
 
             assertThat(rebuild(store, true, true).getClass().getSimpleName()).isEqualTo(result);
         }
+    }
+
+    /** So long they take while it opens. */
+    private DiskStore openWithSyncsOf(int micros, FaultyDisk on, MemoryIndexes with) throws Exception {
+        AtomicLong perLook = new AtomicLong(micros * 1000L);
+        DiskStore store = new DiskStoreOpener(on, with, Clock.system(), () -> nanos.addAndGet(perLook.get()), RandomSource.seeded(1000),
+                memory, ledger).open(root, CLUSTER, CONFIG, (_, _, _) -> {});
+        perLook.set(0);
+        return store;
     }
 
     /** besideClients: for each piece. */
