@@ -13,7 +13,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class LimitedLogTest {
     private final AtomicLong nanos = new AtomicLong(-5);
@@ -21,7 +20,7 @@ class LimitedLogTest {
     private final LimitedLog log;
 
     LimitedLogTest() {
-        Logger logger = (Logger) LoggerFactory.getLogger(UUID.randomUUID().toString());
+        Logger logger = Warnings.logger(UUID.randomUUID().toString());
         logger.setLevel(Level.INFO);
         logger.setAdditive(false);
         logger.addAppender(written);

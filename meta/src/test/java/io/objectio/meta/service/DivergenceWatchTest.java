@@ -2,11 +2,8 @@ package io.objectio.meta.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.objectio.common.buffer.Bytes;
+import io.objectio.common.ops.Warnings;
 import io.objectio.meta.raft.GroupStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,11 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 @DisplayName("R47: what a member does about members that differ")
 class DivergenceWatchTest {
@@ -88,16 +83,8 @@ class DivergenceWatchTest {
     }
 
     private List<String> warningsAfter(String now, int looks) {
-        Logger logger = (Logger) LoggerFactory.getLogger(DivergenceWatch.class);
-        ListAppender<ILoggingEvent> written = new ListAppender<>();
-        written.list = new CopyOnWriteArrayList<>();
-        written.start();
-        logger.setLevel(Level.WARN);
-        logger.addAppender(written);
-        IntStream.range(0, looks).forEach(_ -> look(now));
-        logger.detachAppender(written);
-        logger.setLevel(null);
-        return written.list.stream().map(ILoggingEvent::getFormattedMessage).filter(line -> line.contains(SILENT)).toList();
+        return Warnings.of(DivergenceWatch.class, () -> IntStream.range(0, looks).forEach(_ -> look(now))).stream()
+                .filter(line -> line.contains(SILENT)).toList();
     }
 
     @Test
