@@ -49,6 +49,7 @@ class DisksComeAndGoIT {
             ok(OperatorCli.run(store, "osd", "disk-fail", "osd2", "disk3", "--yes"));
             assertThat(row(store, "osd2", disk)).containsPattern("FAILED +- +- +failed by operator$");
             refused(OperatorCli.run(store, "osd", "disk-init", "osd2", disk.toString()), "OIO-2004");
+            assertThat(store.text().lines()).filteredOn(line -> line.contains("before=HEALTHY after=FAILED")).hasSize(1);
 
             Files.move(disk, data.resolve("pulled"));
             Files.createDirectory(disk);

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * INDEX_DAMAGED     failed                                            only its next opening can make the index anew
  * HUNG              failed                                            an I/O past its deadline
  * FAILED_BY_ORDER   failed, for this cause                            an operator or a test; such a disk is not probed
+ * FAILED_IN_META    held as failed                                    it works here, and what it holds may be out of date
  * VANISHED          away                                              the path leads nowhere or elsewhere
  * RETURNED          not away, held as suspect                         the very files that are held open are at the path again, perhaps not all
  * SPACE_LOW         full, for this cause                              bytes or inodes at the reserve, a shard that would reach into it, or ENOSPC
@@ -93,6 +94,7 @@ public final class DiskCondition {
             case READ_ERROR -> at(nanos).readError(what, nanos, mostReadErrors);
             case WRITE_ERROR, SUPERBLOCK_ERROR, INDEX_DAMAGED, HUNG -> with(Trouble.FAILED, what);
             case FAILED_BY_ORDER -> anew(Trouble.FAILED, what);
+            case FAILED_IN_META -> with(Trouble.HELD_AS_FAILED, what);
             case VANISHED -> with(Trouble.AWAY, what);
             case RETURNED -> causes.containsKey(Trouble.AWAY) ? without(Trouble.AWAY).with(Trouble.HELD_AS_SUSPECT, what) : this;
             case SPACE_LOW -> anew(Trouble.FULL, what);

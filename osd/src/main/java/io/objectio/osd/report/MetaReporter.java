@@ -242,11 +242,7 @@ public final class MetaReporter implements AutoCloseable {
                             && row.state() == io.objectio.common.cluster.DiskState.FAILED)
                     .isPresent();
             if (failedThere && store.stats().state().takesDeletes()) {
-                String cause = "the metadata has it FAILED; " + DiskCondition.COMPARING;
-                log.error("disk state path={} disk={} before={} after=FAILED cause=\"{}\"", store.identity().path(),
-                        store.identity().disk(),
-                        store.stats().state(), cause);
-                store.hold(DiskState.FAILED, cause);
+                store.failedInMeta("the metadata has it FAILED; " + DiskCondition.COMPARING);
                 compare(store);
             }
         }

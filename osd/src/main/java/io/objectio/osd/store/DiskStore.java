@@ -150,6 +150,9 @@ public interface DiskStore extends AutoCloseable {
     /** Shows the disk as FAILED or SUSPECT until {@link #compared}; for one whose shards meta has to be asked about. Logs nothing: only the caller knows what a disk was before it was opened. */
     void hold(DiskState shown, String cause);
 
+    /** Meta has this open disk as FAILED: shown so until {@link #compared}, and logged unless it was shown so already. */
+    void failedInMeta(String cause);
+
     /** Its inventory was compared with what meta has, and what it lacks was reported. */
     void compared();
 

@@ -219,6 +219,9 @@ final class LogDiskStore implements DiskStore {
     public void hold(DiskState shown, String why) { parts.health().hold(shown, why); }
 
     @Override
+    public void failedInMeta(String why) { parts.health().report(DiskEvent.FAILED_IN_META, why); }
+
+    @Override
     public void compared() {
         inDoubt = false;
         parts.health().report(DiskEvent.COMPARED, "its inventory was compared with what meta has");

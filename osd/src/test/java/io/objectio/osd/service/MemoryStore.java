@@ -348,6 +348,9 @@ public final class MemoryStore implements DiskStore {
     }
 
     @Override
+    public void failedInMeta(String cause) { hold(DiskState.FAILED, cause); }
+
+    @Override
     public void compared() { state = DiskState.HEALTHY; }
 
     @Override
