@@ -197,6 +197,11 @@ public final class MetaNode implements AutoCloseable {
         return running().member().checkpoint();
     }
 
+    /** All nodes are about to be closed: {@link #close} looks for no successor. */
+    public void groupStops() {
+        running.ifPresent(now -> now.member().groupStops());
+    }
+
     @Override
     public void close() throws IOException {
         if (running.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.objectio.standalone;
 
+import ch.qos.logback.classic.Level;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.StartRefused;
@@ -31,6 +32,8 @@ import org.slf4j.LoggerFactory;
  */
 final class MetadataMembers implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(30);
+    /** Less than the others wait before they elect a new one. */
+    private static final Duration LEADER_FIRST = Duration.ofMillis(200);
     private static final Logger log = LoggerFactory.getLogger(MetadataMembers.class);
 
     /** Makes a configuration out of what differs between members. */
@@ -165,10 +168,29 @@ final class MetadataMembers implements AutoCloseable {
         keepStoreFiles();
     }
 
-    /** All at once: each hands over what it leads, and the last ones would wait for the others. */
+    /** Members that stop together lose each other, and Ratis would warn of each connection, with stack traces. What it says of their files stays. */
+    private static void endWarningsOfConnections() {
+        if (LoggerFactory.getLogger("org.apache.ratis.grpc") instanceof ch.qos.logback.classic.Logger grpc && grpc.isWarnEnabled()) {
+            grpc.setLevel(Level.ERROR);
+        }
+    }
+
+    /** It has nobody to hand over to, and a follower that closes would log an error for each entry that it is still sent. */
+    private void stopLeader() {
+        members.forEach(member -> member.running().ifPresent(MetaNode::groupStops));
+        members.stream().filter(member -> member.running().filter(MetaNode::leading).isPresent()).findFirst()
+                .ifPresent(leader -> CompletableFuture.runAsync(leader.detach(), threads)
+                        .completeOnTimeout(null, LEADER_FIRST.toMillis(), TimeUnit.MILLISECONDS).join());
+    }
+
+    /** The leader, then the others at once: none waits for a disk that hangs under another. For the end of the process. */
     @Override
     public void close() {
         care.close();
+        if (!alone()) {
+            endWarningsOfConnections();
+            stopLeader();
+        }
         members.forEach(member -> threads.execute(member.detach()));
         threads.shutdown();
         try {

@@ -100,6 +100,17 @@ class MetadataOnDisksIT {
     }
 
     @Test
+    @DisplayName("A stop of all members looks for no next leader, and does not warn that they lose each other")
+    void stopsQuietly() throws Exception {
+        try (StandaloneProcess store = StandaloneProcess.start(folder.resolve("data"), "--meta-members", "3")) {
+            assertThat(store.stop()).as(store.text()).isZero();
+
+            assertThat(store.text().split("stopping cause=signal", 2)[1]).contains("DaemonProcess stopped")
+                    .doesNotContain("not handed over", "GrpcLogAppender", "GrpcServerProtocolService");
+        }
+    }
+
+    @Test
     @DisplayName("Disks are mounted at each other's paths while it is stopped: their members are found there")
     void findsMembersAtOtherPaths() throws Exception {
         Path data = folder.resolve("data");

@@ -51,6 +51,7 @@ public final class RaftMember<R> implements AutoCloseable {
     private final MemberStart<R> beginning;
     private volatile Optional<RunningMember<R>> running = Optional.empty();
     private volatile Optional<Identity> identity = Optional.empty();
+    private volatile boolean groupStops;
 
     public RaftMember(RaftMemberConfig config, StateOpener<R> opener, EntryFraming framing, FaultHandler faults, Ticker ticker,
             RandomSource random) {
@@ -344,6 +345,9 @@ public final class RaftMember<R> implements AutoCloseable {
         }
     }
 
+    /** All members are about to be closed: {@link #close} looks for no successor. */
+    public void groupStops() { groupStops = true; }
+
     /** A close hangs as long as the disk does. The member falls silent meanwhile, and its next life can listen in its place. */
     private void freePort(RunningMember<R> member) {
         log.warn("the metadata member is slow to close, and leaves its port node={} directory={}", config.node(), config.directory());
@@ -357,7 +361,9 @@ public final class RaftMember<R> implements AutoCloseable {
 
     private void close(RunningMember<R> member) throws IOException {
         member.proposer().close();
-        member.view().handLeadershipOver();
+        if (!groupStops) {
+            member.view().handLeadershipOver();
+        }
         watchThread.close();
         scrubThread.close();
         // An interrupt in the middle of a write would close the guard's files.
