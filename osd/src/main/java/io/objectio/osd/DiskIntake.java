@@ -99,7 +99,7 @@ final class DiskIntake {
 
     /** Closes the store, and opens what is at its path now. */
     void letGo(DiskSlot slot, DiskStore old) {
-        log.info("disk is not at its path any more, closing it path={} disk={}", slot.path(), old.identity().disk());
+        log.info("closing a disk to open anew what is at its path path={} disk={}", slot.path(), old.identity().disk());
         // Out of the slot before its lock is free: whoever opens it at its new path would take it for a copy.
         slot.takeOut(DiskState.AWAY, slot.cause()).ifPresent(DiskStore::close);
         open(slot);
