@@ -1,5 +1,6 @@
 package io.objectio.osd;
 
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.time.Ticker;
@@ -10,9 +11,7 @@ import io.objectio.osd.disk.SuperblockStore;
 import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.DiskStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -202,7 +201,7 @@ final class DiskIntake {
     /** Which file the superblock at this path is: device and inode; empty if there is none. */
     private static Optional<Object> superblockFile(Path path) {
         try {
-            return Optional.ofNullable(Files.readAttributes(path.resolve(SuperblockStore.FILE_A), BasicFileAttributes.class).fileKey());
+            return FileLookup.key(path.resolve(SuperblockStore.FILE_A));
         } catch (IOException e) {
             log.debug("no superblock path={} cause={}", path, e.toString());
             return Optional.empty();

@@ -1,6 +1,6 @@
 package io.objectio.standalone;
 
-import java.nio.file.NoSuchFileException;
+import io.objectio.common.files.FileLookup;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.FaultHandler;
 import io.objectio.common.lifecycle.HaltingFaultHandler;
@@ -20,9 +20,8 @@ import io.objectio.protocol.rpc.RpcPeer;
 import io.objectio.protocol.rpc.memory.MemoryNetwork;
 import io.objectio.protocol.rpc.memory.MemoryRpc;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
@@ -115,7 +114,7 @@ final class MetadataMember {
 
     private Optional<Object> folderKey() {
         try {
-            return Optional.ofNullable(Files.readAttributes(folder, BasicFileAttributes.class).fileKey());
+            return FileLookup.key(folder);
         } catch (IOException e) {
             log.debug("no folder node={} folder={} cause={}", node, folder, e.toString());
             return Optional.empty();

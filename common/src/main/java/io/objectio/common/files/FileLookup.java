@@ -26,6 +26,11 @@ public final class FileLookup {
         return attributes(path).filter(BasicFileAttributes::isDirectory).isPresent();
     }
 
+    /** Which file it is, by device and inode, to be compared by equals; empty if there is none. */
+    public static Optional<Object> key(Path path) throws IOException {
+        return attributes(path).map(BasicFileAttributes::fileKey);
+    }
+
     /** What is in a directory, which has to be there, in order of name. */
     public static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {

@@ -1,5 +1,6 @@
 package io.objectio.common.files;
 
+import io.objectio.common.checksum.Crc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -11,6 +12,8 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What tests do with whole folders, also with those of a running store: files that vanish or are renamed meanwhile are left out, as after a crash.
@@ -38,6 +41,23 @@ public final class Trees {
         }
         paths.sort(null);
         return paths;
+    }
+
+    /** The CRC of each regular file below, by its path from the root: to show that a folder was left alone. */
+    public static Map<Path, Integer> checksums(Path root) throws IOException {
+        Map<Path, Integer> checksums = new TreeMap<>();
+        for (Path file : files(root)) {
+            byte[] bytes = Files.readAllBytes(file);
+            checksums.put(root.relativize(file), Crc.of(bytes, 0, bytes.length));
+        }
+        return checksums;
+    }
+
+    /** Each is at the other's path afterwards. */
+    public static void exchange(Path one, Path other) throws IOException {
+        Path between = Files.move(one, one.resolveSibling(one.getFileName() + ".between"));
+        Files.move(other, one);
+        Files.move(between, other);
     }
 
     /** Returns the copy, a folder that must not exist yet; those above it are made. */

@@ -1,5 +1,6 @@
 package io.objectio.meta.store;
 
+import io.objectio.common.files.PinnedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,10 +38,10 @@ public final class RocksDamage {
         }
     }
 
-    static void remember(Path folder, String what, RocksDBException cause) {
+    static void remember(PinnedFolder folder, String what, RocksDBException cause) {
         mark(cause).ifPresent(name -> {
             try {
-                Files.writeString(folder.resolve(name), what + ": " + cause.getMessage());
+                Files.writeString(folder.path().resolve(name), what + ": " + folder.forPeople(cause.getMessage()));
             } catch (IOException e) {
                 // It is found again at the same place.
                 cause.addSuppressed(e);

@@ -1,5 +1,6 @@
 package io.objectio.meta.store;
 
+import io.objectio.common.files.PinnedFolder;
 import io.objectio.protocol.wire.FieldReader;
 import io.objectio.protocol.wire.FieldWriter;
 import java.io.IOException;
@@ -68,6 +69,7 @@ public final class RocksRowStore implements RowStore {
     private static final long OWN_FILE_BYTES = 4L << 20;
 
     private final Path folder;
+    private final PinnedFolder pinned;
     private final List<AutoCloseable> resources;
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
@@ -84,8 +86,10 @@ public final class RocksRowStore implements RowStore {
     private volatile boolean closed;
     private int openViews;
 
-    private RocksRowStore(Path folder, RocksDB database, Map<Family, ColumnFamilyHandle> families, List<AutoCloseable> resources) {
+    private RocksRowStore(Path folder, PinnedFolder pinned, RocksDB database, Map<Family, ColumnFamilyHandle> families,
+            List<AutoCloseable> resources) {
         this.folder = folder;
+        this.pinned = pinned;
         this.database = database;
         this.families = families;
         this.resources = resources;
@@ -109,7 +113,13 @@ public final class RocksRowStore implements RowStore {
      */
     public static RocksRowStore open(Path folder, RocksMemory memory) throws IOException {
         RocksDamage.refuseDamaged(folder);
-        List<AutoCloseable> resources = new ArrayList<>();
+        PinnedFolder pinned;
+        try {
+            pinned = PinnedFolder.of(folder);
+        } catch (IOException e) {
+            throw new IOException("the metadata store in " + folder + " does not open: " + e, e);
+        }
+        List<AutoCloseable> resources = new ArrayList<>(List.of(pinned));
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
             DBOptions options = options(memory);
@@ -122,16 +132,16 @@ public final class RocksRowStore implements RowStore {
                     .map(family -> new ColumnFamilyDescriptor(utf8(family.columnFamily()),
                             NEARLY_ALWAYS_FOUND.contains(family) ? foundOptions : familyOptions))
                     .toList();
-            RocksDB database = RocksDB.open(options, folder.toString(), descriptors, handles);
+            RocksDB database = RocksDB.open(options, pinned.path().toString(), descriptors, handles);
             resources.add(database);
             resources.addAll(handles);
             RocksDamage.settleDoubt(folder, database);
             Map<Family, ColumnFamilyHandle> families = new EnumMap<>(Family.class);
             Arrays.stream(Family.values()).forEach(family -> families.put(family, handles.get(family.code())));
-            return new RocksRowStore(folder, database, families, resources);
+            return new RocksRowStore(folder, pinned, database, families, resources);
         } catch (RocksDBException | IOException | StoreFailure e) {
             closeAll(resources);
-            throw new IOException("the metadata store in " + folder + " does not open: " + e.getMessage()
+            throw new IOException("the metadata store in " + folder + " does not open: " + pinned.forPeople(e.getMessage())
                     + "; if it is damaged, start from a checkpoint of it or from another member", e);
         }
     }
@@ -221,11 +231,12 @@ public final class RocksRowStore implements RowStore {
     @Override
     public void checkpoint(Path target) throws IOException {
         flush();
+        pinned.checkInPlace();
         try (Checkpoint checkpoint = Checkpoint.create(database)) {
             checkpoint.createCheckpoint(target.toString());
         } catch (RocksDBException e) {
-            RocksDamage.remember(folder, "taking a checkpoint", e);
-            throw new IOException("no checkpoint of " + folder + " in " + target + ": " + e.getMessage(), e);
+            RocksDamage.remember(pinned, "taking a checkpoint", e);
+            throw new IOException("no checkpoint of " + folder + " in " + target + ": " + pinned.forPeople(e.getMessage()), e);
         }
     }
 
@@ -286,8 +297,8 @@ public final class RocksRowStore implements RowStore {
     }
 
     StoreFailure failure(String what, RocksDBException cause) {
-        RocksDamage.remember(folder, what, cause);
-        return new StoreFailure("metadata store in " + folder + ": " + what + " failed: " + cause.getMessage(), cause);
+        RocksDamage.remember(pinned, what, cause);
+        return new StoreFailure("metadata store in " + folder + ": " + what + " failed: " + pinned.forPeople(cause.getMessage()), cause);
     }
 
     private void checkOpen() {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.files.ThreadReads;
+import io.objectio.common.files.Trees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -40,6 +42,29 @@ class RocksRowStoreTest extends RowStoreContract {
             assertThat(again.applied()).isEqualTo(new Applied(1, 7));
             assertThat(again.flushed()).isEqualTo(new Applied(1, 7));
             assertThat(keys(view, "", "z")).containsExactly("a");
+        }
+    }
+
+    @Test
+    @DisplayName("Another store that has taken the path is left as it is: a flush would overwrite its files, and a close remove them")
+    void leavesAnotherStoreAtItsPathAlone() throws IOException {
+        Path path = folder.resolve("store");
+        try (RowStore other = create(folder.resolve("other"))) {
+            other.commit(other.batch(), new Applied(1, 1));
+        }
+        Map<Path, Integer> files = Trees.checksums(folder.resolve("other"));
+        put(1, "a", "1");
+        store().close();
+        RowStore own = create(path);
+        own.commit(own.batch(), new Applied(1, 2));
+
+        Trees.exchange(path, folder.resolve("other"));
+        assertThatThrownBy(() -> own.checkpoint(folder.resolve("next"))).hasMessage(path + " is gone or is another one");
+        own.close();
+
+        assertThat(Trees.checksums(path)).isEqualTo(files);
+        try (RowStore moved = create(folder.resolve("other"))) {
+            assertThat(moved.applied()).isEqualTo(new Applied(1, 2));
         }
     }
 
@@ -76,14 +101,20 @@ class RocksRowStoreTest extends RowStoreContract {
     }
 
     @Test
-    void canBeOpenedAgainWhenItsDiskWasAwayAsItClosed() throws IOException {
+    void canBeOpenedAgainWhenItsLastFlushHasFailed() throws IOException {
         put(1, "a", "1");
         store().flush();
         put(2, "b", "2");
         Path home = folder.resolve("store");
-        Files.move(home, folder.resolve("away"));
-        assertThatThrownBy(store()::close).isInstanceOf(StoreFailure.class);
-        Files.move(folder.resolve("away"), home);
+        List<Path> inTheWay = IntStream.range(0, 100).mapToObj(number -> home.resolve("%06d.sst".formatted(number)))
+                .filter(Files::notExists).toList();
+        for (Path name : inTheWay) {
+            Files.createDirectory(name);
+        }
+        assertThatThrownBy(store()::close).isInstanceOf(StoreFailure.class).message().contains(home + "/0").doesNotContain("/proc/");
+        for (Path name : inTheWay) {
+            Files.deleteIfExists(name);
+        }
         try (RowStore again = create(home)) {
             assertThat(again.applied()).isEqualTo(new Applied(1, 1));
         }

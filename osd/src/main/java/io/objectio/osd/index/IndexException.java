@@ -15,10 +15,9 @@ public final class IndexException extends Exception {
 
     /** Whether it only lacked space: nothing is broken, and it works again some seconds after there is some. */
     public boolean noSpace() {
-        return getCause() instanceof RocksDBException failure && failure.getStatus() != null
         // RocksDB has no code for a quota.
-                && (failure.getStatus().getSubCode() == Status.SubCode.NoSpace
-                        || Shortage.SPACE.caused(failure));
+        return Shortage.SPACE.caused(this) || (getCause() instanceof RocksDBException failure && failure.getStatus() != null
+                && failure.getStatus().getSubCode() == Status.SubCode.NoSpace);
     }
 
     /** Whether the process only lacked a descriptor. */

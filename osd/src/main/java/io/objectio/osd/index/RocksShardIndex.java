@@ -1,7 +1,9 @@
 package io.objectio.osd.index;
 
+import io.objectio.common.files.PinnedFolder;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -47,6 +49,7 @@ public final class RocksShardIndex implements ShardIndex {
 
     private final Path directory;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final PinnedFolder pinned;
     private final RocksDB db;
     private final ColumnFamilyHandle states;
     private final ColumnFamilyHandle shards;
@@ -68,6 +71,12 @@ public final class RocksShardIndex implements ShardIndex {
             throw new IndexException("index " + directory + " is not opened: the process is stopping");
         }
         own(memory::letGo);
+        try {
+            this.pinned = own(PinnedFolder.of(directory));
+        } catch (IOException e) {
+            close();
+            throw new IndexException("index " + directory + " cannot be opened: " + e, e);
+        }
         BloomFilter bloom = own(new BloomFilter(BLOOM_BITS));
         BlockBasedTableConfig table = new BlockBasedTableConfig().setBlockCache(memory.cache()).setFilterPolicy(bloom)
                 .setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true)
@@ -80,11 +89,11 @@ public final class RocksShardIndex implements ShardIndex {
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2).setParanoidChecks(true).setUseFsync(false)
                 // It would set 4 MiB aside at each opening, and on a full disk take what its other files need.
                 .setAllowFAllocate(false)
-                // Whoever closes has flushed if the disk is well. If it is away, another disk may be at its path.
+                // Whoever closes has flushed if the disk is well.
                 .setAvoidFlushDuringShutdown(true));
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
-            this.db = own(RocksDB.open(options, directory.toString(),
+            this.db = own(RocksDB.open(options, pinned.path().toString(),
                     List.of(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family),
                             new ColumnFamilyDescriptor("shards".getBytes(StandardCharsets.US_ASCII), family)),
                     handles));
@@ -95,7 +104,7 @@ public final class RocksShardIndex implements ShardIndex {
             this.totals = state == null ? IndexTotals.NONE : IndexKeys.totals(state);
         } catch (RocksDBException | IllegalArgumentException e) {
             close();
-            throw new IndexException("index " + directory + " cannot be opened: " + e.getMessage(), e);
+            throw new IndexException("index " + directory + " cannot be opened: " + pinned.forPeople(e.getMessage()), e);
         }
     }
 
@@ -176,7 +185,8 @@ public final class RocksShardIndex implements ShardIndex {
         long stamp = enter();
         try {
             db.flush(flushOptions, List.of(states, shards));
-        } catch (RocksDBException e) {
+            pinned.checkInPlace();
+        } catch (RocksDBException | IOException e) {
             throw failed("flushed", e);
         } finally {
             inUse.unlockRead(stamp);
@@ -247,7 +257,8 @@ public final class RocksShardIndex implements ShardIndex {
     }
 
     private IndexException failed(String what, Exception cause) {
-        IndexException failure = new IndexException("index " + directory + " could not be " + what + ": " + cause.getMessage(), cause);
+        IndexException failure = new IndexException(
+                "index " + directory + " could not be " + what + ": " + pinned.forPeople(cause.getMessage()), cause);
         if (failure.damaged()) {
             damage = Optional.of(failure);
         }
