@@ -37,13 +37,15 @@ final class MemberFolder implements AutoCloseable {
     private static final int GUARD_KIND = 2;
 
     private final Path root;
+    private final Optional<Object> rootKey;
     private final FileChannel lockChannel;
     private final FileLock lock;
     private final TwinFile identityFile;
     private final TwinFile guardFile;
 
-    private MemberFolder(Path root, FileChannel lockChannel, FileLock lock) {
+    private MemberFolder(Path root, Optional<Object> rootKey, FileChannel lockChannel, FileLock lock) {
         this.root = root;
+        this.rootKey = rootKey;
         this.lockChannel = lockChannel;
         this.lock = lock;
         this.identityFile = new TwinFile(root, "identity", IDENTITY_KIND);
@@ -52,6 +54,7 @@ final class MemberFolder implements AutoCloseable {
 
     static MemberFolder open(Path root) throws IOException, StartRefused {
         StableFiles.createDirectories(root);
+        Optional<Object> rootKey = FileLookup.key(root);
         FileChannel channel = FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         @Nullable
         FileLock lock = null;
@@ -67,8 +70,11 @@ final class MemberFolder implements AutoCloseable {
         if (lock == null) {
             throw locked(root);
         }
-        return new MemberFolder(root, channel, lock);
+        return new MemberFolder(root, rootKey, channel, lock);
     }
+
+    /** Does its path still lead to it? */
+    boolean isInPlace() throws IOException { return FileLookup.key(root).equals(rootKey); }
 
     /** Log and state hold the secret keys of all accounts. Where the folder is not ours to change, that is said, and the store serves. */
     static void makePrivate(Path root) {

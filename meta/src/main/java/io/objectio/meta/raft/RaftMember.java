@@ -393,6 +393,10 @@ public final class RaftMember<R> implements AutoCloseable {
 
     /** What the log holds is read back from the disk: entries that Ratis had queued and nobody was promised may have gone with its close. */
     private void markCleanStop(RunningMember<R> member) throws IOException {
+        if (!member.folder().isInPlace()) {
+            log.info("no clean-stop mark: the folder is gone or is another one node={} folder={}", config.node(), config.directory());
+            return;
+        }
         Path group = member.folder().groupFolder(member.identity().group());
         Optional<LogPosition> last = LogFolder.syncLast(group);
         if (member.view().writtenTerm() < Math.max(member.guard().guard().term(), last.orElse(LogPosition.NONE).term())) {

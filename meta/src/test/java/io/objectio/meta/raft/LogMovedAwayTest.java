@@ -3,6 +3,7 @@ package io.objectio.meta.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.objectio.common.files.Trees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,31 @@ class LogMovedAwayTest {
                 Members.await("a fault", () -> !third.faults().isEmpty());
                 assertThat(third.faults()).first().asString().contains("was replaced");
             }
+        }
+    }
+
+    @Test
+    @DisplayName("A member that stops when another's folder has taken its path does not note that one's end as its own")
+    void startsAgainAfterAStopUnderALongerLog() throws Exception {
+        List<RaftMemberConfig> group = Members.group(directory, 3);
+        Path own = group.get(2).directory();
+        Path longer;
+        try (Members.Member one = Members.start(group.get(0)); Members.Member two = Members.start(group.get(1))) {
+            Members.leader(List.of(one, two)).putNow("before");
+            try (Members.Member third = Members.start(group.get(2))) {
+                Members.await("it has all", () -> third.state().commands().contains("before"));
+            }
+            Members.leader(List.of(one, two)).putNow("after");
+            longer = Trees.copy(group.get(0).directory(), directory.resolve("longer"));
+        }
+        try (Members.Member _ = Members.start(group.get(2))) {
+            Trees.exchange(own, longer);
+        }
+        Trees.exchange(own, longer);
+
+        try (Members.Member one = Members.start(group.get(0)); Members.Member third = Members.start(group.get(2))) {
+            Members.leader(List.of(one, third));
+            Members.await("it has all", () -> third.state().commands().contains("after"));
         }
     }
 
