@@ -38,6 +38,8 @@ final class MemberWatch {
     private final BiConsumer<String, Instant> timeHeard;
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> unanswered = new ConcurrentHashMap<>();
+    /** Whose present outage is in the log. */
+    private final Set<String> told = ConcurrentHashMap.newKeySet();
     private final Map<String, Optional<String>> damage = new ConcurrentHashMap<>();
 
     /** reachedAgain: gets the node's name, once after each outage. timeHeard: and its time, if the answer came soon. Neither may wait. */
@@ -57,19 +59,21 @@ final class MemberWatch {
     }
 
     void ask(List<GroupStatus.Member> members) {
+        boolean leads = members.stream().anyMatch(member -> member.leader() && member.node().equals(self));
         for (GroupStatus.Member member : members) {
             String node = member.node();
             if (!node.equals(self) && asked.add(node)) {
                 long sent = ticker.nanos();
-                var _ = rpc.call(member.rpcAddress(), new MetaRequest.GetDamage(), DEADLINE).whenComplete((answer, _) -> {
+                var _ = rpc.call(member.rpcAddress(), new MetaRequest.GetDamage(), DEADLINE).whenComplete((answer, failure) -> {
                     asked.remove(node);
                     if (answer instanceof MetaResponse.DamageIs(var problem, var time)) {
                         answered(node, problem);
                         if (ticker.nanos() - sent <= DEADLINE.toNanos()) {
                             timeHeard.accept(node, time);
                         }
-                    } else {
-                        unanswered.merge(node, 1, Integer::sum);
+                    } else if (unanswered.merge(node, 1, Integer::sum) >= OUTAGE && leads && told.add(node)) {
+                        log.warn("metadata member does not answer its leader node={} cause=\"{}\"", node,
+                                failure == null ? answer : failure.getMessage());
                     }
                 });
             }
@@ -78,6 +82,7 @@ final class MemberWatch {
 
     private void answered(String node, Optional<String> problem) {
         damage.put(node, problem);
+        told.remove(node);
         Integer missed = unanswered.remove(node);
         if (missed != null && missed >= OUTAGE) {
             log.info("metadata member answers again node={} unanswered={}", node, missed);

@@ -2,6 +2,7 @@ package io.objectio.meta.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.ops.Warnings;
 import io.objectio.meta.raft.GroupStatus;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.Message;
@@ -52,6 +53,22 @@ class MemberWatchTest {
         answered();
         answered();
         assertThat(reachedAgain).containsExactly("meta2");
+    }
+
+    @Test
+    void theLeaderLogsEachOutageOnce() {
+        List<String> lines = Warnings.of(MemberWatch.class, () -> {
+            for (int questions : new int[]{5, 1, 2}) {
+                for (int i = 0; i < questions; i++) {
+                    ask().completeExceptionally(new RpcException(RpcException.Code.UNREACHABLE, "outage of " + questions));
+                }
+                answered();
+            }
+        });
+
+        assertThat(lines).filteredOn(line -> line.contains("outage of")).containsExactly(
+                "metadata member does not answer its leader node=meta2 cause=\"outage of 5\"",
+                "metadata member does not answer its leader node=meta2 cause=\"outage of 2\"");
     }
 
     @Test
