@@ -5,6 +5,7 @@ import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskCondition;
+import io.objectio.osd.disk.DiskLog;
 import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.disk.SuperblockStore;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Opens what lies at a path of this OSD and decides whether it is served: not another OSD's disk, not a second copy of one, and one that may lack shards only after it was
@@ -146,8 +146,7 @@ final class DiskIntake {
             return Optional.empty();
         }
         DiskState now = store.stats().state();
-        log.atLevel(now == DiskState.HEALTHY ? Level.INFO : Level.WARN).log("disk state path={} disk={} before={} after={} cause=\"{}\"",
-                slot.path(), store.identity().disk(), before, now,
+        DiskLog.state(Optional.of(store.identity().disk()), slot.path(), before, now,
                 now == DiskState.HEALTHY ? "opened, was: " + cause : "opened: " + store.stats().stateCause());
         watcher.opened(store.identity(), now);
         opened.known(store);
@@ -188,8 +187,9 @@ final class DiskIntake {
     private void refused(DiskSlot slot, DiskState state, String cause, Duration retry) {
         DiskState before = slot.state();
         if (slot.refused(state, cause, ticker.nanos() + retry.toNanos())) {
-            log.warn("disk state path={} before={} after={} cause={}", slot.path(), before, state, cause);
-            watcher.refused(slot.path(), slot.lastIdentity().map(DiskIdentity::disk), state);
+            Optional<DiskId> last = slot.lastIdentity().map(DiskIdentity::disk);
+            DiskLog.state(last, slot.path(), before, state, cause);
+            watcher.refused(slot.path(), last, state);
         }
     }
 

@@ -7,6 +7,7 @@ import io.objectio.common.id.OsdId;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.disk.DiskHealth;
 import io.objectio.osd.disk.DiskIoException;
+import io.objectio.osd.disk.DiskLog;
 import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.disk.SuperblockStore;
@@ -118,11 +119,13 @@ final class OsdDisks implements Disks, AutoCloseable {
 
     private void replaceBeside(DiskSlot slot, DiskStore old) {
         intake.beside(slot, () -> {
-            if (!Files.exists(slot.path().resolve(SuperblockStore.FILE_A)) && !intake.liesAtAnotherPath(slot)) {
+            boolean found = Files.exists(slot.path().resolve(SuperblockStore.FILE_A)) || intake.liesAtAnotherPath(slot);
+            // The store is asked last: its own files may have come back since it looked.
+            if (found && !old.present()) {
+                intake.letGo(slot, old);
+            } else {
                 slot.kept();
-                return;
             }
-            intake.letGo(slot, old);
         });
     }
 
@@ -186,9 +189,7 @@ final class OsdDisks implements Disks, AutoCloseable {
     void close(DiskSlot slot, DiskState state, String cause) {
         Optional<DiskStore> open = slot.takeOut(state, cause);
         open.ifPresent(store -> {
-            log.warn("disk state path={} disk={} before={} after={} cause={}", slot.path(), store.identity().disk(), store.stats().state(),
-                    state,
-                    cause);
+            DiskLog.state(Optional.of(store.identity().disk()), slot.path(), store.stats().state(), state, cause);
             watcher.changed(store.identity(), state, cause);
             store.close();
         });

@@ -14,6 +14,7 @@ import io.objectio.osd.disk.DiskFormatter;
 import io.objectio.osd.disk.DiskLayout;
 import io.objectio.osd.disk.DiskState;
 import io.objectio.osd.report.FakeMeta;
+import io.objectio.osd.store.DiskIdentity;
 import io.objectio.osd.store.Shards;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.osd.OsdRequest.DiskFault;
@@ -48,6 +49,22 @@ class DisksAtOtherPathsTest extends OsdNodeFixture {
         Files.move(disk("a"), disk("moved"));
         try (OsdNode node = start(disk("moved"), disk("b"))) {
             assertThat(read(node, first, Shards.id(1))).isInstanceOf(OsdResponse.CellData.class);
+        }
+    }
+
+    @Test
+    @DisplayName("A folder that comes back is welcomed once, by its store, also in the second in which the OSD would open it anew")
+    void doesNotReopenAFolderThatIsBack() throws Exception {
+        try (OsdNode node = start(disk("a"), disk("b"))) {
+            Optional<DiskIdentity> opening = node.disks().getFirst().identity();
+            for (int secondsAway = 0; secondsAway < 6; secondsAway++) {
+                Files.move(disk("a"), disk("gone"));
+                passUntil(() -> state(node, 0) == DiskState.AWAY);
+                time.advance(Duration.ofSeconds(secondsAway));
+                Files.move(disk("gone"), disk("a"));
+                passUntil(() -> state(node, 0) == DiskState.HEALTHY);
+                assertThat(node.disks().getFirst().identity()).isEqualTo(opening);
+            }
         }
     }
 

@@ -83,7 +83,7 @@ class DisksInDisorderIT {
 
     /** An index that was being written when its folder went has to be opened anew: then the disk is FAILED. */
     private static void awaitAway(StandaloneProcess store, Path disk) {
-        awaitState(store, disk, () -> store.text().contains("after=FAILED cause=index " + disk) ? "AWAY|FAILED" : "AWAY");
+        awaitState(store, disk, () -> store.text().contains("after=FAILED cause=\"index " + disk) ? "AWAY|FAILED" : "AWAY");
     }
 
     private static void awaitState(StandaloneProcess store, Path disk, Supplier<String> states) {

@@ -1,14 +1,15 @@
 package io.objectio.osd.disk;
 
+import io.objectio.common.id.DiskId;
 import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.time.Ticker;
+import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** The condition of one disk and who wants to know of its changes. Threads: any; the listener is called outside of the lock, in no promised order. */
 public final class DiskHealth {
@@ -18,10 +19,10 @@ public final class DiskHealth {
         void changed(DiskState before, DiskState after, String cause);
     }
 
-    private static final Logger log = LoggerFactory.getLogger(DiskHealth.class);
-    private static final LimitedLog limited = new LimitedLog(log);
+    private static final LimitedLog limited = new LimitedLog(LoggerFactory.getLogger(DiskHealth.class));
 
-    private final String disk;
+    private final DiskId disk;
+    private final Path path;
     private final Ticker ticker;
     private final Listener listener;
     private final BooleanSupplier present;
@@ -30,8 +31,9 @@ public final class DiskHealth {
     private volatile DiskCondition condition = DiskCondition.GOOD;
 
     /** @param present looks whether the path still leads to the disk, and reports VANISHED itself if not */
-    public DiskHealth(String disk, Ticker ticker, Listener listener, BooleanSupplier present, FailureLimits limits) {
+    public DiskHealth(DiskId disk, Path path, Ticker ticker, Listener listener, BooleanSupplier present, FailureLimits limits) {
         this.disk = disk;
+        this.path = path;
         this.ticker = ticker;
         this.listener = listener;
         this.present = present;
@@ -61,13 +63,8 @@ public final class DiskHealth {
             after = condition.state();
         }
         if (before != after) {
-            Level level = switch (after) {
-                case FAILED -> Level.ERROR;
-                case SUSPECT, AWAY, FULL -> Level.WARN;
-                case HEALTHY, DRAINING -> Level.INFO;
-            };
             if (logged) {
-                log.atLevel(level).log("disk state disk={} before={} after={} cause={}", disk, before, after, cause);
+                DiskLog.state(Optional.of(disk), path, before, after, cause);
             }
             listener.changed(before, after, cause);
         }
@@ -108,7 +105,7 @@ public final class DiskHealth {
             return;
         }
         if (failure.kind() == DiskIoException.Kind.NO_DESCRIPTOR) {
-            limited.warn("no file descriptor left, see `ulimit -n` disk={} cause=\"{}\"", disk, failure.getMessage());
+            limited.warn("no file descriptor left, see `ulimit -n` disk={} path={} cause=\"{}\"", disk, path, failure.getMessage());
             return;
         }
         report(failure.kind() == DiskIoException.Kind.NO_SPACE ? DiskEvent.SPACE_LOW : DiskEvent.WRITE_ERROR,

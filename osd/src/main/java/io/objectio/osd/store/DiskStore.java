@@ -141,6 +141,9 @@ public interface DiskStore extends AutoCloseable {
     /** Marks the disk FAILED by an operator or a test; it stays so until opened anew. */
     void fail(String cause);
 
+    /** Looks now whether its path leads to the files that it has open, and is AWAY or back accordingly. Waits for the disk. */
+    boolean present();
+
     /** How long it takes of late. */
     DiskPace pace();
 

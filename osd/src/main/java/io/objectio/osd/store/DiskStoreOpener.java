@@ -155,7 +155,7 @@ public final class DiskStoreOpener {
         String name = root.getFileName() == null ? root.toString() : root.getFileName().toString();
         CompletableFuture<BooleanSupplier> present = new CompletableFuture<>();
         BooleanSupplier there = () -> present.getNow(() -> true).getAsBoolean();
-        DiskHealth health = new DiskHealth(current.disk() + " at " + root, ticker, listener, there, config.failures());
+        DiskHealth health = new DiskHealth(current.disk(), root, ticker, listener, there, config.failures());
         superblock.alarm().ifPresent(why -> health.report(DiskEvent.SUPERBLOCK_ERROR, why));
         // An alarm means that nobody knows what stands here: all of it stays as it is until a person has looked.
         boolean readOnly = superblock.alarm().isPresent();

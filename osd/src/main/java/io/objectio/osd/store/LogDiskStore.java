@@ -136,7 +136,8 @@ final class LogDiskStore implements DiskStore {
         large.tick(parts.compaction(), parts.health(), gate::mayDelete);
     }
 
-    boolean present() { return upkeep.present(); }
+    @Override
+    public boolean present() { return upkeep.present(); }
 
     @Override
     public CompletableFuture<Boolean> checkpoint() { return upkeep.checkpoint(); }

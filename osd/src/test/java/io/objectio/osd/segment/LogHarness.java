@@ -53,7 +53,7 @@ final class LogHarness {
         this.disk = disk;
         this.indexes = indexes;
         this.seed = seed;
-        this.health = new DiskHealth("d", new ManualTime(), (_, _, _) -> {}, () -> true, FailureLimits.DEFAULT);
+        this.health = new DiskHealth(new DiskId(0, 1), Path.of("d"), new ManualTime(), (_, _, _) -> {}, () -> true, FailureLimits.DEFAULT);
     }
 
     /** A new disk with an empty log. */

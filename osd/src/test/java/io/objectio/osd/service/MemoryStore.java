@@ -348,6 +348,9 @@ public final class MemoryStore implements DiskStore {
     }
 
     @Override
+    public boolean present() { return state != DiskState.AWAY; }
+
+    @Override
     public void failedInMeta(String cause) { hold(DiskState.FAILED, cause); }
 
     @Override
