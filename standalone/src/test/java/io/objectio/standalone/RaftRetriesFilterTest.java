@@ -3,7 +3,11 @@ package io.objectio.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.spi.FilterReply;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +50,20 @@ class RaftRetriesFilterTest {
         assertThat(passes(RETRY.formatted("meta3", 1, 81))).isTrue();
         assertThat(passes(FAILED + ": UNAVAILABLE: io exception\n  Caused by: Connection refused")).isTrue();
         assertThat(passes(FAILED + ": UNAVAILABLE: io exception\n  Caused by: No route to host")).isTrue();
+    }
+
+    @Test
+    void standsBeforeTheLogOfEveryDaemon() throws JoranException {
+        LoggerContext context = new LoggerContext();
+        JoranConfigurator configurator = new JoranConfigurator();
+        configurator.setContext(context);
+        configurator.doConfigure(RaftRetriesFilter.class.getResource("/logback.xml"));
+        try {
+            assertThat(context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("STDERR").getCopyOfAttachedFiltersList())
+                    .hasAtLeastOneElementOfType(RaftRetriesFilter.class);
+        } finally {
+            context.stop();
+        }
     }
 
     @Test
