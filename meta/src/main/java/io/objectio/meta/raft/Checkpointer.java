@@ -27,6 +27,7 @@ final class Checkpointer {
     private static final Duration FOLLOWER_LIVES = Duration.ofMinutes(2);
 
     private final RaftServer.Division division;
+    private final File folder;
     private final Ticker ticker;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -34,8 +35,10 @@ final class Checkpointer {
     private boolean putOff;
     private volatile FolderSpace space = FolderSpace.UNKNOWN;
 
-    Checkpointer(RaftServer.Division division, Ticker ticker) {
+    /** group: Ratis' folder, by the path that people know. */
+    Checkpointer(RaftServer.Division division, Path group, Ticker ticker) {
         this.division = division;
+        this.folder = group.resolve("current").toFile();
         this.ticker = ticker;
         this.ordered = ticker.nanos();
     }
@@ -57,8 +60,7 @@ final class Checkpointer {
     private boolean isTime() {
         long applied = division.getInfo().getLastAppliedIndex();
         long last = Optional.ofNullable(division.getStateMachine().getLatestSnapshot()).map(SnapshotInfo::getIndex).orElse(-1L);
-        File folder = division.getRaftStorage().getStorageDir().getCurrentDir();
-        measure(folder);
+        measure();
         CheckpointRule rule = new CheckpointRule(applied - last, Duration.ofNanos(ticker.nanos() - ordered), bytesIn(folder.toPath()),
                 space.free(), Runtime.getRuntime().maxMemory());
         if (!rule.due()) {
@@ -75,7 +77,7 @@ final class Checkpointer {
         return !putOff;
     }
 
-    private void measure(File folder) {
+    private void measure() {
         FolderSpace now = new FolderSpace(folder.getUsableSpace(), folder.getTotalSpace());
         if (now.runningOut().isPresent() && space.runningOut().isEmpty()) {
             log.warn("space runs out under the metadata, and this node ends when none is left folder={} freeMiB={}", folder,

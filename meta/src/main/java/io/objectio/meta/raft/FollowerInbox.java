@@ -1,6 +1,5 @@
 package io.objectio.meta.raft;
 
-import io.objectio.common.files.FileLookup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -48,10 +48,14 @@ final class FollowerInbox {
     CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         refuseIfForAnother(request.getServerRequest());
         RaftServer.Division division = division(request.getServerRequest());
+        LogStateMachine<?> machine = (LogStateMachine<?>) division.getStateMachine();
+        if (machine.endWanted()) {
+            // Ratis' own refusal comes with an ERROR and a stack trace.
+            throw new ServerNotReadyException(server.getId() + " stops");
+        }
         if (request.getEntriesCount() == 0) {
             return heartbeat(request, division.getRaftLog());
         }
-        LogStateMachine<?> machine = (LogStateMachine<?>) division.getStateMachine();
         // Never for what is not committed: that may take this very batch.
         await(machine.whenApplied(Math.min(backlog.due(machine.state().applied().index()), division.getRaftLog().getLastCommittedIndex())),
                 "applied");
@@ -82,9 +86,9 @@ final class FollowerInbox {
         if (machine.paused()) {
             throw new IOException(server.getId() + " still opens the snapshot before");
         }
-        if (!FileLookup.isDirectory(division.getRaftStorage().getStorageDir().getCurrentDir().toPath())) {
-            // Ratis would make the path again, and fill whatever file system lies under it.
-            throw new IOException("the folder of " + server.getId() + " is gone");
+        if (!machine.folderIsInPlace()) {
+            // Snapshots go by path. Ratis would make it again and fill the file system under it, or replace the checkpoints of another.
+            throw new IOException("the folder of " + server.getId() + " is gone or is another one");
         }
         int chunk = request.getSnapshotChunk().getRequestIndex();
         if (request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {

@@ -293,6 +293,8 @@ final class LogStateMachine<R> extends BaseStateMachine {
 
     IncomingSnapshot incoming() { return new IncomingSnapshot(folder.checkpoints()); }
 
+    boolean folderIsInPlace() throws IOException { return folder.member().isInPlace(); }
+
     /** Is the state closed, for a snapshot to take its place? */
     boolean paused() {
         return getLifeCycleState() == LifeCycle.State.PAUSED || getLifeCycleState() == LifeCycle.State.PAUSING;
@@ -328,7 +330,8 @@ final class LogStateMachine<R> extends BaseStateMachine {
     @Override
     public void notifyLogFailed(@Nullable Throwable cause, @Nullable LogEntryProto entry) {
         if (!closing) {
-            faults.fault("the Raft log could not be written", cause == null ? new IOException("no cause given") : cause);
+            faults.fault("the Raft log in " + folder.member().raft() + " could not be written",
+                    cause == null ? new IOException("no cause given") : cause);
         }
     }
 

@@ -2,6 +2,7 @@ package io.objectio.meta.raft;
 
 import io.objectio.common.exit.ExitCode;
 import io.objectio.common.files.FileLookup;
+import io.objectio.common.files.PinnedFolder;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.RandomSource;
@@ -42,6 +43,7 @@ final class MemberFolder implements AutoCloseable {
     private final FileLock lock;
     private final TwinFile identityFile;
     private final TwinFile guardFile;
+    private volatile Optional<PinnedFolder> pinnedRaft = Optional.empty();
 
     private MemberFolder(Path root, Optional<Object> rootKey, FileChannel lockChannel, FileLock lock) {
         this.root = root;
@@ -155,6 +157,13 @@ final class MemberFolder implements AutoCloseable {
     }
 
     Path raft() { return root.resolve("raft"); }
+
+    /** For Ratis, which would write votes and segments into whatever has taken the path (decision 0059). Once; good until this is closed. */
+    PinnedFolder pinRaft() throws IOException {
+        PinnedFolder pinned = PinnedFolder.of(raft());
+        pinnedRaft = Optional.of(pinned);
+        return pinned;
+    }
 
     /** What is left of a group that was lost: Ratis would open it, too, where the living one is. */
     Path lostRaft() {
@@ -276,6 +285,7 @@ final class MemberFolder implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        pinnedRaft.ifPresent(PinnedFolder::close);
         identityFile.close();
         guardFile.close();
         lock.release();

@@ -1,6 +1,7 @@
 package io.objectio.meta.raft;
 
 import io.objectio.common.exit.ExitCode;
+import io.objectio.common.files.PinnedFolder;
 import io.objectio.common.lifecycle.FaultHandler;
 import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.time.RandomSource;
@@ -102,9 +103,10 @@ final class MemberStart<R> {
             CompletableFuture<Void> mayVote = mayHaveVoted && peers.size() != 1
                     ? earlierElections
                     : CompletableFuture.completedFuture(null);
+            PinnedFolder raft = folder.pinRaft();
             LogStateMachine<R> machine = new LogStateMachine<>(config.node().name(), states, state, guard, faults, ready);
             stateTaken = true;
-            return startRaft(folder, self, peers, guard, machine, link, mayVote);
+            return startRaft(folder, raft, self, peers, guard, machine, link, mayVote);
         } finally {
             if (!stateTaken) {
                 state.close();
@@ -158,10 +160,10 @@ final class MemberStart<R> {
         return over;
     }
 
-    private RunningMember<R> startRaft(MemberFolder folder, Identity self, List<RaftPeer> peers, GuardKeeper guard,
+    private RunningMember<R> startRaft(MemberFolder folder, PinnedFolder raft, Identity self, List<RaftPeer> peers, GuardKeeper guard,
             LogStateMachine<R> machine, LatestLink link, CompletableFuture<Void> mayVote) throws IOException, StartRefused {
         RaftGroupId groupId = RaftGroupId.valueOf(self.group());
-        RaftServer server = build(folder, self, groupId, peers, machine);
+        RaftServer server = build(raft.path(), self, groupId, peers, machine);
         boolean started = false;
         try {
             RaftServer.Division division = server.getDivision(groupId);
@@ -189,7 +191,7 @@ final class MemberStart<R> {
             try {
                 RatisExits.start(server);
             } catch (IOException e) {
-                throw startFailed(e);
+                throw startFailed(e, raft);
             }
             segment.opened(division.getRaftLog());
             Membership membership = new Membership(server, division, self, config.timeouts());
@@ -197,7 +199,7 @@ final class MemberStart<R> {
             Proposer<R> proposer = new Proposer<>("meta-propose-" + config.node(), view::append, framing, answers, faults);
             proposer.start();
             guardWatch.soon();
-            Checkpointer checkpointer = new Checkpointer(division, ticker);
+            Checkpointer checkpointer = new Checkpointer(division, folder.groupFolder(self.group()), ticker);
             guardThread.repeat(Checkpointer.PERIOD, () -> {
                 lookAtLog(segment, division, machine);
                 var _ = checkpointer.look();
@@ -235,10 +237,9 @@ final class MemberStart<R> {
         });
     }
 
-    private RaftServer build(MemberFolder folder, Identity self, RaftGroupId groupId, List<RaftPeer> peers, LogStateMachine<R> machine)
+    private RaftServer build(Path raft, Identity self, RaftGroupId groupId, List<RaftPeer> peers, LogStateMachine<R> machine)
             throws IOException {
-        RaftProperties properties = RaftSettings.properties(folder.raft(), config.bindHost(), config.port(), config.timeouts(),
-                peers.size() == 1);
+        RaftProperties properties = RaftSettings.properties(raft, config.bindHost(), config.port(), config.timeouts(), peers.size() == 1);
         try {
             return RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(self.peerName()))
                     .setGroup(RaftGroup.valueOf(groupId, peers)).setOption(RaftStorage.StartupOption.RECOVER)
@@ -257,8 +258,8 @@ final class MemberStart<R> {
         }
     }
 
-    /** A port in use is for people; anything else is as Ratis says it. */
-    private IOException startFailed(IOException failure) throws StartRefused {
+    /** A port in use is for people; anything else is as Ratis says it, with the real path. */
+    private IOException startFailed(IOException failure, PinnedFolder raft) throws StartRefused {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             // Where Ratis uses the kernel's own sockets it has an exception of its own.
             if (cause instanceof BindException || String.valueOf(cause.getMessage()).contains("Address already in use")) {
@@ -268,7 +269,7 @@ final class MemberStart<R> {
                         failure);
             }
         }
-        return failure;
+        return new IOException(raft.forPeople(failure.getMessage()), failure);
     }
 
     private static boolean alone(RaftServer.Division division) { return division.getRaftConf().getAllPeers().size() == 1; }

@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 final class StateFolder<R> {
     private static final Logger log = LoggerFactory.getLogger(StateFolder.class);
 
+    private final MemberFolder member;
     private final Path directory;
     private final Checkpoints checkpoints;
     private final StateOpener<R> opener;
@@ -28,11 +29,14 @@ final class StateFolder<R> {
 
     /** copies: of the member's folder, by which a checkpoint is mended. */
     StateFolder(MemberFolder folder, List<Path> copies, StateOpener<R> opener) {
+        this.member = folder;
         this.directory = folder.state();
         this.checkpoints = folder.checkpoints();
         this.mending = new Mending(copies);
         this.opener = opener;
     }
+
+    MemberFolder member() { return member; }
 
     Checkpoints checkpoints() { return checkpoints; }
 

@@ -5,10 +5,12 @@ import static io.objectio.meta.raft.ScriptedLeader.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.objectio.common.files.Trees;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +34,7 @@ class FollowerTest {
     private final UUID group = UUID.randomUUID();
     private final CompletableFuture<Void> diskGoesOn = new CompletableFuture<>();
     private int port;
+    private Path folder;
     private Members.Member follower;
     private ScriptedLeader leader;
 
@@ -41,6 +44,7 @@ class FollowerTest {
         RaftMemberConfig config = Members.config(directory, peers.getFirst(), new RaftMemberConfig.Begin.AsGroup(peers, Optional.of(group)),
                 new RaftTimeouts(Duration.ofMinutes(1), Duration.ofMinutes(2)));
         port = config.port();
+        folder = config.directory();
         follower = Members.start(config);
         leader = new ScriptedLeader(port, group, "meta1@1");
         assertThat(leader.append(1, 0, null, FIRST).get().getMatchIndex()).isZero();
@@ -149,6 +153,31 @@ class FollowerTest {
             assertThatThrownBy(toSuccessor.append(1, 0, FIRST, A)::get).hasMessageContainingAll("meta1@1", "meta1@2");
             assertThatThrownBy(toSuccessor.append(1, 0, FIRST)::get).hasMessageContainingAll("meta1@1", "meta1@2");
         }
+    }
+
+    /** Two disks of a standalone change places: the first member to notice hands over, and the second has not looked yet. */
+    @Test
+    void aNewTermChangesNothingInAFolderThatHasTakenItsPath() throws Exception {
+        Path other = Trees.copy(folder, folder.resolveSibling("other"));
+        Map<Path, Integer> files = Trees.checksums(other.resolve("raft"));
+        leader.append(1, 0, FIRST, A).get();
+        Trees.exchange(folder, other);
+
+        leader.askForVote(2, A).get();
+        var reply = leader.append(2, 0, A, command(2, 2, "b"));
+        Members.await("its log fails", () -> !follower.faults().isEmpty());
+        follower.close();
+
+        Trees.exchange(folder, other);
+        assertThat(reply).failsWithin(Duration.ofSeconds(20));
+        assertThat(Trees.checksums(other.resolve("raft"))).isEqualTo(files);
+    }
+
+    /** Ratis would refuse them too, and log an ERROR with a stack trace at a clean stop. */
+    @Test
+    void refusesEntriesBeforeRatisSeesThemWhenItStops() {
+        follower.raft().running().machine().closing();
+        assertThatThrownBy(leader.append(1, 0, FIRST, A)::get).hasMessageContaining("meta1@1 stops");
     }
 
     @Test

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.files.Rot;
+import io.objectio.common.files.Trees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -165,5 +167,17 @@ class IncomingSnapshotTest {
 
         assertThat(config.directory()).doesNotExist();
         Files.move(away, config.directory());
+    }
+
+    @Test
+    void writesNoSnapshotIntoAFolderThatHasTakenItsPath() throws Exception {
+        Path other = Trees.copy(config.directory(), directory.resolve("other"));
+        Trees.exchange(config.directory(), other);
+        Map<Path, Integer> files = Trees.checksums(config.directory());
+
+        assertThatThrownBy(this::install).hasMessageContaining("is another one");
+
+        assertThat(Trees.checksums(config.directory())).isEqualTo(files);
+        Trees.exchange(config.directory(), other);
     }
 }

@@ -46,6 +46,19 @@ class RaftMemberTest {
     }
 
     @Test
+    void aFileThatRatisCannotOpenIsNamedByItsRealPath() throws Exception {
+        Path lock;
+        try (Members.Member member = Members.startAlone(directory.resolve("m"))) {
+            member.awaitReady();
+            lock = member.raft().running().folder().groupFolder(member.raft().self().group()).resolve("in_use.lock");
+        }
+        Files.deleteIfExists(lock);
+        Files.createDirectory(lock);
+
+        assertThatThrownBy(() -> Members.startAlone(directory.resolve("m"))).hasMessageContaining(lock + " (Is a directory)");
+    }
+
+    @Test
     @DisplayName("A thread of Ratis that fails is a fault, but not one that its member's close has left behind")
     void aThreadThatOutlivesTheCloseIsNoFault() throws Exception {
         // A name of its own: a fault goes to all members of that name in the process.

@@ -71,7 +71,8 @@ class SlowNewcomerTest {
         leader.putNow("behind it");
         RunningMember<Long> running = leader.raft().running();
         AtomicLong nanos = new AtomicLong();
-        Checkpointer checkpointer = new Checkpointer(running.server().getDivision(running.machine().getGroupId()), nanos::get);
+        Checkpointer checkpointer = new Checkpointer(running.server().getDivision(running.machine().getGroupId()),
+                running.folder().groupFolder(running.identity().group()), nanos::get);
         RaftMemberConfig.Peer peer = Members.peer("meta2");
         Invitation invitation = leader.raft().invite(peer.node()).get();
         Members.Member newcomer = start(peer, new RaftMemberConfig.Begin.AsNewcomer(invitation));
