@@ -14,8 +14,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies of the state by position, each a directory {@code <term>_<index>} with a {@link CheckpointManifest}.
@@ -24,7 +22,6 @@ import org.slf4j.LoggerFactory;
  * file there are the other members, or {@link Mending}.
  */
 final class Checkpoints {
-    private static final Logger log = LoggerFactory.getLogger(Checkpoints.class);
     private static final Pattern NAME = Pattern.compile("(\\d+)_(\\d+)");
 
     /** A checkpoint on disk. */
@@ -221,7 +218,6 @@ final class Checkpoints {
         StableFiles.syncDirectory(next);
         Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
         StableFiles.syncNameOf(target);
-        log.warn("state restored from a checkpoint position={} from={} to={}", checkpoint.position(), checkpoint.directory(), target);
     }
 
     /** Syncs whatever is in the tree, files and directories. */

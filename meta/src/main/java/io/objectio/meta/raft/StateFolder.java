@@ -111,6 +111,8 @@ final class StateFolder<R> {
             }
             putAside();
             checkpoints.restore(checkpoint, directory);
+            log.warn("state restored from a checkpoint position={} from={} to={}", checkpoint.position(), checkpoint.directory(),
+                    directory);
             try {
                 return opener.open(directory);
             } catch (IOException e) {
