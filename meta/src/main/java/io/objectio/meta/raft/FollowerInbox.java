@@ -50,7 +50,7 @@ final class FollowerInbox {
         RaftServer.Division division = division(request.getServerRequest());
         LogStateMachine<?> machine = (LogStateMachine<?>) division.getStateMachine();
         if (machine.endWanted()) {
-            // Ratis' own refusal comes with an ERROR and a stack trace.
+            // Ratis' own refusal comes with a stack trace, for each try.
             throw new ServerNotReadyException(server.getId() + " stops");
         }
         if (request.getEntriesCount() == 0) {

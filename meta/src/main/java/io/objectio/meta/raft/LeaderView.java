@@ -198,6 +198,9 @@ final class LeaderView<R> {
 
     /** One look at everything; the watch thread, every 100 ms. Never touches the disk. */
     void watch(Proposer<R> proposer, Runnable ready) {
+        if (machine.endWanted()) {
+            return;
+        }
         if (!division.getInfo().getLifeCycleState().isRunning() && division.getInfo().getLifeCycleState() != LifeCycle.State.STARTING) {
             watchEnd();
             return;
@@ -325,9 +328,9 @@ final class LeaderView<R> {
 
     private static String address(RaftPeer peer) { return Optional.ofNullable(peer.getClientAddress()).orElse(""); }
 
-    /** Lets another member lead, if there is one; a leader that just goes costs an election. */
+    /** Lets another member lead, if there is one; a leader that just goes costs an election. One whose log has failed cannot. */
     void handLeadershipOver() {
-        if (!division.getInfo().isLeader() || alone()) {
+        if (!division.getInfo().isLeader() || alone() || machine.endWanted()) {
             return;
         }
         try {

@@ -108,7 +108,7 @@ final class LogStateMachine<R> extends BaseStateMachine {
     /** From here on the end of Ratis' server is wanted. */
     void closing() { closing = true; }
 
-    /** Was the member closed, or taken out of the group? */
+    /** Was the member closed or taken out of the group, or has its log failed? */
     boolean endWanted() { return closing || takenOut; }
 
     @Override
@@ -327,9 +327,11 @@ final class LogStateMachine<R> extends BaseStateMachine {
 
     // ---- ends
 
+    /** Ratis closes the log alone and goes on, failing at each use of it. For us the member has ended, and this first fault says why. */
     @Override
     public void notifyLogFailed(@Nullable Throwable cause, @Nullable LogEntryProto entry) {
         if (!closing) {
+            closing = true;
             faults.fault("the Raft log in " + folder.member().raft() + " could not be written",
                     cause == null ? new IOException("no cause given") : cause);
         }

@@ -60,7 +60,7 @@ final class RatisExits {
             @Override
             public void uncaughtException(Thread thread, Throwable failure) {
                 if (endWanted.getAsBoolean()) {
-                    log.warn("a thread of Ratis outlived the close of its server thread={}", thread.getName(), failure);
+                    log.warn("a thread of Ratis ended by an exception after its member had ended thread={}", thread.getName(), failure);
                 } else {
                     super.uncaughtException(thread, failure);
                 }

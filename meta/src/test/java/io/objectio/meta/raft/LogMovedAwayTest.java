@@ -86,6 +86,31 @@ class LogMovedAwayTest {
     }
 
     @Test
+    @DisplayName("A leader whose log has failed says so once, and turns its successor away without using that log")
+    void oneFaultEndsALeader() throws Exception {
+        List<RaftMemberConfig> group = Members.group(directory, 3);
+        try (Members.Member one = Members.start(group.get(0));
+                Members.Member two = Members.start(group.get(1));
+                Members.Member third = Members.start(group.get(2))) {
+            List<Members.Member> all = List.of(one, two, third);
+            Members.Member leader = Members.leader(all);
+            leader.putNow("before");
+            RaftMemberConfig config = group.get(all.indexOf(leader));
+            Files.delete(openSegment(config.directory()));
+
+            var _ = leader.put("after");
+            Members.await("a fault", () -> !leader.faults().isEmpty());
+
+            try (ScriptedLeader next = new ScriptedLeader(config.port(), leader.raft().running().identity().group(),
+                    config.node() + "@1")) {
+                assertThatThrownBy(next.append(9, 0, null)::get).hasMessageContaining("@1 stops");
+            }
+            leader.close();
+            assertThat(leader.faults()).singleElement().asString().contains("the Raft log in " + config.directory());
+        }
+    }
+
+    @Test
     @DisplayName("A member that stops when another's folder has taken its path does not note that one's end as its own")
     void startsAgainAfterAStopUnderALongerLog() throws Exception {
         List<RaftMemberConfig> group = Members.group(directory, 3);
