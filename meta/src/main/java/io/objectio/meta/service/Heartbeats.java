@@ -42,15 +42,20 @@ final class Heartbeats {
 
     Heartbeats(Duration timeout) { this.timeout = timeout; }
 
-    /** This node begins to lead: what it may have heard in an earlier reign counts for nothing. */
+    /** This node is found to lead. What it heard in an earlier reign counts for nothing; what came since the last {@link #end} is of this one. */
     synchronized void begin(long now) {
-        heard.clear();
+        if (leads) {
+            heard.clear();
+        }
         leadingSince = now;
         leads = true;
     }
 
     /** This node does not lead. */
-    synchronized void end() { leads = false; }
+    synchronized void end() {
+        heard.clear();
+        leads = false;
+    }
 
     /** Has everybody who runs had the time to find this leader? */
     synchronized boolean ledForATimeout(long now) {

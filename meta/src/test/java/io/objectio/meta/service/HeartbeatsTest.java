@@ -40,6 +40,19 @@ class HeartbeatsTest {
     }
 
     @Test
+    void aReignHasItsFirstHeartbeatsAndNoneOfAnEarlierOne() {
+        heartbeats.begin(0);
+        heard(1, 0, 0);
+        heartbeats.end();
+        heard(2, 0, 0);
+        heartbeats.begin(0);
+        assertThat(heartbeats.reports()).containsOnlyKeys(new DiskId(0, 2));
+
+        heartbeats.begin(0);
+        assertThat(heartbeats.reports()).as("another term between two looks").isEmpty();
+    }
+
+    @Test
     void knowsTheMiddleOfAllDisksThatHaveDoneEnough() {
         heard(1, 100, 0);
         heard(2, 90_000, 7_000);

@@ -19,16 +19,19 @@ final class MapWatcher {
     private final Ticker ticker;
     private final Scheduler scheduler;
     private final Runnable onNewMap;
+    private final Runnable onRetry;
     private volatile boolean stopped;
 
+    /** onRetry: runs behind each question that follows one without an answer, as it may be the first to reach a new leader. */
     MapWatcher(MetaChannel meta, WriteFence fence, ReportTimings timings, Ticker ticker, Scheduler scheduler,
-            Runnable onNewMap) {
+            Runnable onNewMap, Runnable onRetry) {
         this.meta = meta;
         this.fence = fence;
         this.timings = timings;
         this.ticker = ticker;
         this.scheduler = scheduler;
         this.onNewMap = onNewMap;
+        this.onRetry = onRetry;
     }
 
     void start() { ask(); }
@@ -55,8 +58,13 @@ final class MapWatcher {
                 }
             } finally {
                 // not from this stack: with a server in the same process answers may come at once
-                scheduler.schedule(news || held ? Duration.ZERO : timings.retry(), this::ask);
+                scheduler.schedule(news || held ? Duration.ZERO : timings.retry(), failure == null ? this::ask : this::askAgain);
             }
         });
+    }
+
+    private void askAgain() {
+        ask();
+        onRetry.run();
     }
 }

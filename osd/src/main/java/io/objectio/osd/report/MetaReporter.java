@@ -43,6 +43,7 @@ import org.slf4j.LoggerFactory;
  * REGISTERING  Done                               REGISTERED   waiting disk changes, heartbeat at once
  * REGISTERING  no answer, refused                 UNKNOWN      again after the retry time
  * REGISTERED   heartbeat time                     REGISTERED   Heartbeat, waiting disk changes
+ * REGISTERED   no answer about the map            REGISTERED   the same, after the retry time
  * REGISTERED   HeartbeatSeen, known = false       UNKNOWN      registers again at once
  * REGISTERED   the map has another address        UNKNOWN      the same, at the next heartbeat
  * REGISTERED   disk state changed                 REGISTERED   DiskChanged at once
@@ -112,7 +113,8 @@ public final class MetaReporter implements AutoCloseable {
         this.slow = new SlowDisks(slow);
         this.generations = new SeenGeneration(disks);
         this.sweep = new CondemnedSweep(ofShards, disks, generations, timings);
-        this.mapWatcher = new MapWatcher(meta, fence, timings, ticker, scheduler, this::compareWithMap);
+        // A new leader plans no repair before it has heard of every OSD, and the old one may have gone with a disk of this one.
+        this.mapWatcher = new MapWatcher(meta, fence, timings, ticker, scheduler, this::compareWithMap, this::beat);
     }
 
     /** Begins; returns at once. */

@@ -114,6 +114,17 @@ public final class FakeMeta implements Rpc {
         waiting.forEach(held -> held.complete(answer));
     }
 
+    /** Its leader ends, and with it the questions that were held back. */
+    void loseLeader() {
+        List<CompletableFuture<Message>> waiting;
+        synchronized (this) {
+            down = true;
+            waiting = List.copyOf(heldMaps);
+            heldMaps.clear();
+        }
+        waiting.forEach(held -> held.complete(new MetaResponse.Failed(MetaError.NOT_LEADER, "leadership was lost")));
+    }
+
     /** What the last heartbeat said of the disk. */
     public synchronized Optional<DiskReport> lastReport(DiskId disk) {
         return heartbeats.isEmpty()

@@ -189,6 +189,24 @@ class MetaReporterTest {
     }
 
     @Test
+    @DisplayName("A disk that takes the metadata's leader with it is told to the next one at once, not with the next heartbeat that is due")
+    void reportsToANewLeaderAsSoonAsThereIsOne() {
+        reporter.start();
+        pass(0);
+        meta.loseLeader();
+        reporter.diskChanged(store.identity(), io.objectio.osd.disk.DiskState.AWAY, "gone");
+        pass(1);
+
+        meta.down = false;
+        time.advance(ReportTimings.DEFAULT.retry());
+
+        assertThat(meta.told(Mutation.DiskChanged.class)).hasSize(1);
+        assertThat(meta.heartbeats).hasSize(2);
+        pass(1);
+        assertThat(meta.heartbeats).as("once").hasSize(2);
+    }
+
+    @Test
     void tellsOnlyTheNewestChangeWhenMetaIsBack() {
         reporter.start();
         meta.down = true;
