@@ -16,7 +16,7 @@ public final class DiskLog {
     /** disk: empty where this process has opened none at the path. cause: for people. */
     public static void state(Optional<DiskId> disk, Path path, DiskState before, DiskState after, String cause) {
         Level level = switch (after) {
-            case FAILED -> Level.ERROR;
+            case FAILED -> before == DiskState.FAILED ? Level.WARN : Level.ERROR;
             case SUSPECT, AWAY, FULL -> Level.WARN;
             case HEALTHY, DRAINING -> Level.INFO;
         };
