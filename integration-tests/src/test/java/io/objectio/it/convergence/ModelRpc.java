@@ -94,6 +94,7 @@ final class ModelRpc implements Rpc {
             case MetaRequest.ListRepairBlobs(var pg, var after, var gone, var limit) ->
                 cluster.ask(new MetaRequest.ListRepairBlobs(pg, after, gone, Math.min(limit, pageBlobs)));
             case MetaRequest question -> cluster.ask(question);
+            case OsdRequest.Glance _ -> new OsdResponse.Glanced(new OsdId(address), List.of());
             case OsdRequest.VerifyShards(var disk, var shards) ->
                 new OsdResponse.Verified(shards.stream().map(shard -> check(cluster.disk(disk), shard)).toList());
             case OsdRequest.RebuildShards(var _, var blobs) ->

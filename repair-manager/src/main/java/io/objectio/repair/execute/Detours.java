@@ -32,6 +32,8 @@ final class Detours {
     private final Map<String, Detour> detours = new TreeMap<>();
     /** Addresses whose last call had no answer. */
     private final Set<String> silent = new HashSet<>();
+    /** Addresses whose last trouble was a connection that broke or was not made, whatever they have answered since. */
+    private final Set<String> unconnected = new HashSet<>();
 
     Detours(Ticker ticker) { this.ticker = ticker; }
 
@@ -87,6 +89,20 @@ final class Detours {
         } else {
             silent.add(address);
         }
+    }
+
+    /** That maker gave no answer, or got none from its sources. ofConnection: the worker had none to it, or lost it. */
+    synchronized void metTrouble(String address, boolean ofConnection) {
+        if (ofConnection) {
+            unconnected.add(address);
+        } else {
+            unconnected.remove(address);
+        }
+    }
+
+    /** Would any answer of it show that its last trouble is over, as after a restart? */
+    synchronized boolean onlyLackedAConnection(String address) {
+        return unconnected.contains(address);
     }
 
     synchronized boolean isSilent(String address) { return silent.contains(address); }

@@ -46,6 +46,8 @@ final class Rebuilding {
     /** More blobs go into a call only while they are one sync: the gate counts calls, and an OSD gives what is larger to several threads. */
     private static final int MANY_BLOBS = 64;
     private static final long BYTES_OF_MANY = 2 << 20;
+    private static final Set<RpcException.Code> NO_CONNECTION = Set.of(RpcException.Code.UNREACHABLE, RpcException.Code.CONNECTION_LOST);
+    private static final Duration GLANCE = Duration.ofSeconds(1);
 
     /**
      * @param sources works out the indexes that it was made from, which only a check asks for; none where it was there already or was not made
@@ -147,7 +149,10 @@ final class Rebuilding {
         for (Place via : Detours.candidates(map, probes.getFirst(), scheme.k())) {
             Map<ShardId, Made> made = ask(probes, _ -> via, scheme, endangered);
             if (probes.stream().anyMatch(plan -> Placing.outcome(plan, plan.firstTarget().index(), made) instanceof Outcome.Durable)) {
-                detours.found(probes.getFirst().firstTarget(), via);
+                Place target = probes.getFirst().firstTarget();
+                if (!isBack(target.address())) {
+                    detours.found(target, via);
+                }
                 made.putAll(ask(plans.stream().filter(plan -> !probes.contains(plan)).toList(), _ -> via, scheme, endangered));
                 return made;
             }
@@ -158,6 +163,17 @@ final class Rebuilding {
             });
         }
         return Collections.unmodifiableMap(lacking);
+    }
+
+    /** An OSD that was started anew takes shards from another one too, as soon as it is up. */
+    private boolean isBack(String address) {
+        if (!detours.onlyLackedAConnection(address)) {
+            return false;
+        }
+        boolean answers = rpc.call(address, new OsdRequest.Glance(), GLANCE).handle((answer, _) -> answer instanceof OsdResponse.Glanced)
+                .join();
+        detours.called(address, answers);
+        return answers;
     }
 
     /** makers: by the first target. */
@@ -232,6 +248,8 @@ final class Rebuilding {
             figures.ended(objects);
             detours.called(batch.maker().address(), failure == null);
             if (failure != null) {
+                detours.metTrouble(batch.maker().address(),
+                        failure instanceof RpcException broken && NO_CONNECTION.contains(broken.code()));
                 // Banned first, or the next call would take its place and wait as long.
                 refused(batch, String.valueOf(failure.getMessage()), made);
                 if (failure instanceof RpcException unsent && unsent.code() == RpcException.Code.UNREACHABLE) {
@@ -314,6 +332,7 @@ final class Rebuilding {
             made.put(plan.shard(place.index()), one);
         }
         if (Placing.outcome(plan, plan.firstTarget().index(), made) instanceof Outcome.Unrepairable && !silent(result.faults()).isEmpty()) {
+            detours.metTrouble(maker.address(), false);
             detours.failed(plan.firstTarget(), maker);
             cutOff.add(plan);
         }

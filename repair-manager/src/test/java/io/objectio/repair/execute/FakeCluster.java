@@ -335,6 +335,7 @@ final class FakeCluster implements Rpc {
                         : new OsdResponse.Rebuilt(wanted.stream().map(blob -> rebuild(address, blob)).toList(),
                                 new OsdResponse.Foreground(0, 0, 0, 0, false));
             }
+            case OsdRequest.Glance _ -> new OsdResponse.Glanced(new OsdId(address), List.of());
             case OsdRequest.VerifyShards(var disk, var shards) ->
                 new OsdResponse.Verified(shards.stream().map(shard -> check(disk, shard)).toList());
             default -> throw new AssertionError("not expected: " + request);

@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.ShardId;
 import io.objectio.protocol.meta.RepairTask;
+import io.objectio.protocol.osd.OsdRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("R22, R23: what cannot be made in a move stops nothing that can")
 @Timeout(20)
@@ -207,6 +210,34 @@ class HeldUpMoveTest {
         new MoveRun(new RepairTask.Move(1, 1, PG), tools).run();
 
         assertThat(cluster.lacking()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("R25: a target that was only started anew makes its own shards, and no link is said to be cut")
+    void aRestartIsNoCut() throws Exception {
+        cluster.lose(3, 7);
+        AtomicBoolean restarts = new AtomicBoolean(true);
+        cluster.down = request -> request instanceof OsdRequest.RebuildShards && restarts.getAndSet(false);
+        Tools tools = cluster.tools(() -> 0);
+
+        new MoveRun(new RepairTask.Move(1, 1, PG), tools).run();
+
+        assertThat(cluster.lacking()).isEmpty();
+        assertThat(tools.detours().reason()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"worker", "osd1"})
+    @DisplayName("R25: a detour stays where the target still is out of reach, or answers and does not reach its sources")
+    void aCutIsNoRestart(String otherEnd) throws Exception {
+        cluster.lose(3, 7);
+        cluster.cut.addAll(List.of("osd4", otherEnd));
+        Tools tools = cluster.tools(() -> 0);
+        tools.detours().metTrouble("osd4", true);
+
+        new MoveRun(new RepairTask.Move(1, 1, PG), tools).run();
+
+        assertThat(tools.detours().reason()).contains("a link of the OSD at osd4 seems cut");
     }
 
     private void neverWritten(int counter) {
