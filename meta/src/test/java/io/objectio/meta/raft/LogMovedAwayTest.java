@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -103,7 +104,8 @@ class LogMovedAwayTest {
 
             try (ScriptedLeader next = new ScriptedLeader(config.port(), leader.raft().running().identity().group(),
                     config.node() + "@1")) {
-                assertThatThrownBy(next.append(9, 0, null)::get).hasMessageContaining("@1 stops");
+                assertThat(next.append(9, 0, null)).failsWithin(Duration.ofSeconds(20)).withThrowableThat()
+                        .withMessageContaining("@1 stops");
             }
             leader.close();
             assertThat(leader.faults()).singleElement().asString().contains("the Raft log in " + config.directory());
