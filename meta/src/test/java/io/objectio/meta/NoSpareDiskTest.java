@@ -1,14 +1,17 @@
 package io.objectio.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
+import io.objectio.meta.service.MetaServiceConfig;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.meta.Mutation;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -35,6 +38,23 @@ class NoSpareDiskTest {
 
             store.submit(new Mutation.DiskChanged(disk, Incarnation.of(1, 1), DiskState.HEALTHY, "a test"));
             assertThat(store.lease("rm1", List.of(), List.of()).tasks()).hasSize(1);
+        }
+    }
+
+    @Test
+    @DisplayName("R23: with a seventh disk, repair status says for how long the one that is away is still waited for")
+    void theWaitForADiskIsTold(@TempDir Path directory) throws Exception {
+        try (RepairFixture store = new RepairFixture(directory, MetaServiceConfig.DEFAULT.withRepairAfter(Duration.ofHours(2)))) {
+            store.putObject(store.createBucket(1, "photos"), "a", 2);
+            DiskId away = store.group().slots().get(1).current();
+            store.diskComes(new DiskId(1, 6), 0);
+            store.submit(new Mutation.DiskChanged(away, Incarnation.of(1, 1), DiskState.AWAY, "a test"));
+
+            await().untilAsserted(() -> {
+                store.lease("rm1", List.of(), List.of());
+                assertThat(((AdminResponse.RepairStatus) store.ask(new AdminRequest.GetRepairStatus())).reason())
+                        .containsPattern("may come back, and is waited for 1h59m\\d+s more$").doesNotContain("no other disk");
+            });
         }
     }
 

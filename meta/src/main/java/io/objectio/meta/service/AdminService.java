@@ -69,7 +69,8 @@ final class AdminService implements AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("meta-admin-", 0).factory());
 
     AdminService(MetaServiceConfig config, MetaLog metaLog, FreshReads reads, FreshReads walks, StateCache cache, Heartbeats heartbeats,
-            RepairDesk desk, OrphanSweep orphans, GroupAdmin group, DivergenceWatch divergence, MetaService.Surroundings around) {
+            RepairDesk desk, MovePlanning moves, OrphanSweep orphans, GroupAdmin group, DivergenceWatch divergence,
+            MetaService.Surroundings around) {
         this.group = group;
         this.groupReport = new GroupReport(() -> metaLog.member().status(), metaLog.watch()::damage, divergence::finding, around.rpc());
         this.metaLog = metaLog;
@@ -87,7 +88,8 @@ final class AdminService implements AutoCloseable {
         this.diskAdministration = new DiskAdministration(metaLog, reads, cache, desk, around.rpc(), around.scheduler(), this::disk);
         this.notices = new Notices(ticker);
         this.scrubAdmin = new ScrubAdmin(reads, cache, around.rpc());
-        this.repairAdmin = new RepairAdmin(reads, cache, metaLog, desk, new ObjectNames(reads, cache, around.rpc()), this::noRepairManager);
+        this.repairAdmin = new RepairAdmin(reads, cache, metaLog, desk, moves, new ObjectNames(reads, cache, around.rpc()),
+                this::noRepairManager);
         this.layout = new LayoutAdmin(metaLog, reads, cache, heartbeats, diskAdministration,
                 new TopologyAdmin(metaLog, cache, desk, heartbeats, GroupStatus.SILENT_MILLIS), repairAdmin::status, this::disk,
                 around.diskNeeded());

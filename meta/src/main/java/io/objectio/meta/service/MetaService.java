@@ -92,8 +92,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         FaultHandler faults = around.faults();
         this.heartbeats = new Heartbeats(config.heartbeatTimeout());
         this.leases = new Leases(config.lease());
-        var leaderWork = new LeaderWork(metaLog, cache, heartbeats, leases, new CapacityPlanning(heartbeats, around.ticker()),
-                new MovePlanning(config.repairAfter(), config.heartbeatTimeout(), LONG_REPAIR_AFTER, heartbeats::compared),
+        var moves = new MovePlanning(config.repairAfter(), config.heartbeatTimeout(), LONG_REPAIR_AFTER, heartbeats::compared);
+        var leaderWork = new LeaderWork(metaLog, cache, heartbeats, leases, new CapacityPlanning(heartbeats, around.ticker()), moves,
                 new RemovalWork(config.removal()), firstStart, ticker);
         this.desk = new RepairDesk(() -> metaLog.member().status().term(), () -> metaLog.member().status().ready(), metaLog::submit,
                 Thread::startVirtualThread, cache, ticker);
@@ -111,7 +111,7 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.divergence = new DivergenceWatch(member.node().name(), member::status, new DivergedMembers(metaLog, around.rpc())::tally,
                 this::stopRemoval,
                 to -> member.transferLeadership(Optional.of(to)), ticker);
-        this.admin = new AdminService(config, metaLog, reads, walks, cache, heartbeats, desk, orphans, group, divergence, around);
+        this.admin = new AdminService(config, metaLog, reads, walks, cache, heartbeats, desk, moves, orphans, group, divergence, around);
         this.reach = new LeaderReach(member::status, to -> member.transferLeadership(Optional.of(to)), around.rpc(), callers,
                 admin.notices(), ticker);
     }

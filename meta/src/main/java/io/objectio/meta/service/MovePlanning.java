@@ -3,7 +3,6 @@ package io.objectio.meta.service;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
-import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
@@ -15,10 +14,7 @@ import io.objectio.meta.command.Command;
 import io.objectio.meta.state.GroupLoss;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -33,11 +29,11 @@ import java.util.stream.Stream;
  * <pre>
  * the slot             its disk                                                  then
  * at rest on A         FAILED or DRAINING                                        BeginMove, at once
- * at rest on A         AWAY, or its OSD DOWN, for the wait below                 BeginMove
+ * at rest on A         AWAY, or its OSD DOWN, for a while                        BeginMove
  * A to B               one of the two is there, and not compared yet             nothing: the other may have the only copy of a shard
  * A to B, all settled  B is there, and not misplaced while A is well again       EndMove
  * A to B               A is HEALTHY or FULL again, and as good a place as B      CancelMove
- * A to B               B FAILED, or away for the wait                            RetargetMove
+ * A to B               B FAILED, or away for a while                             RetargetMove
  * A to B               B DRAINING or FULL, A is there                            RetargetMove; else the rest goes to stand-ins, as only B has what is settled
  * A to B               one of these two, A is there, no other disk (with room)   CancelMove; a drain waits for its FULL target
  * at rest on A         misplaced there, and there is a better disk               BeginMove
@@ -48,14 +44,10 @@ import java.util.stream.Stream;
  * <p>While removal is stopped, a move neither ends nor turns unless one of its disks has FAILED: that may have happened in a part of the log that is lost, and the disk
  * that it would let go of has the only copies.
  *
- * <p>The wait is short where the loss leaves one spare or none and long where it leaves two; what an OSD that is DOWN has waited before counts, as it
- * was silent for the heartbeat timeout. A disk or OSD that was away a short while ago and came back is waited for longer, as beginnings that are called off
- * are work for nothing. Times are this leader's own: a new leader waits anew, and a disk that flaps begins anew each time.
- *
  * <p>The last three are moves of good shards, to disks that have room for them: {@value #MAX_GOOD} groups at a time, as new blobs avoid a group that moves, and none of a group in which another
  * slot is on its way. Moves that cannot go on do not count.
  *
- * <p>{@link MoveTargets} chooses the disk. Where there is none the slot waits. One thread.
+ * <p>{@link AwayDisks} says for how long, and {@link MoveTargets} chooses the disk. Where there is none the slot waits. One thread, except for {@link #resting}.
  */
 final class MovePlanning {
     /** A round of the leader's work has so many at most: the next is half a second later. */
@@ -63,36 +55,39 @@ final class MovePlanning {
 
     private static final int MAX_GOOD = 8;
 
-    /** So long after its return a disk is still one that flaps. */
-    private static final Duration FLAPS_FOR = Duration.ofMinutes(10);
     /** Disks get room without a change of the map. */
     private static final Duration JUDGE_AGAIN = Duration.ofMinutes(5);
 
-    private final Duration shortWait;
-    private final Duration flapWait;
-    private final Duration longWait;
+    /**
+     * Why slots are at rest on disks that are not there.
+     *
+     * @param waitEnds      until the first of those whose disks are waited for moves
+     * @param withoutTarget how many are due, and no disk can take them
+     */
+    record Resting(Epoch map, Optional<Duration> waitEnds, int withoutTarget) {}
+
+    private final AwayDisks away;
     private final Predicate<DiskRow> compared;
-    private final Map<DiskId, Long> awaySince = new HashMap<>();
-    private final Map<DiskId, Long> backSince = new HashMap<>();
+    private volatile Optional<Resting> resting = Optional.empty();
     /** The map in which no good shard was found that could stand better. */
     private Optional<Epoch> wellPlaced = Optional.empty();
     private long placesJudgedAt;
 
-    /**
-     * Waits before a disk that is away is done without: where one spare or none is left, the same for one that came back a short while ago, and
-     * where two are left. compared: of a disk that is there, do the rows know what it lacks?
-     */
+    /** The waits as for {@link AwayDisks}. compared: of a disk that is there, do the rows know what it lacks? */
     MovePlanning(Duration shortWait, Duration flapWait, Duration longWait, Predicate<DiskRow> compared) {
-        this.shortWait = shortWait;
-        this.flapWait = flapWait.compareTo(shortWait) < 0 ? shortWait : flapWait;
-        this.longWait = longWait;
+        this.away = new AwayDisks(shortWait, flapWait, longWait);
         this.compared = compared;
     }
 
     /** This node begins to lead. */
     void begin() {
-        awaySince.clear();
-        backSince.clear();
+        away.forget();
+        resting = Optional.empty();
+    }
+
+    /** As of the last plan; empty unless that was made for this map and left it as it is. */
+    Optional<Resting> resting(ClusterMap map) {
+        return resting.filter(last -> last.map().equals(map.epoch()));
     }
 
     /**
@@ -106,7 +101,7 @@ final class MovePlanning {
      */
     List<Command> plan(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted,
             MoveTargets.Sizes sizes, boolean removes, long now) {
-        see(map, now);
+        away.see(map, now);
         if (Math.abs(now - placesJudgedAt) > JUDGE_AGAIN.toNanos()) {
             placesJudgedAt = now;
             wellPlaced = Optional.empty();
@@ -118,10 +113,20 @@ final class MovePlanning {
                 plan(map, group, losses, complete, wanted, targets, removes, now).ifPresent(commands::add);
             }
         }
+        resting = commands.isEmpty() ? Optional.of(whyAtRest(map, losses, now)) : Optional.empty();
         if (commands.isEmpty()) {
             commands.addAll(better(map, losses, complete, wanted, targets));
         }
         return commands;
+    }
+
+    private Resting whyAtRest(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, long now) {
+        List<Duration> waits = map.pgs().stream()
+                .flatMap(group -> group.slots().stream().filter(slot -> !slot.moving() && !map.there(slot.current()))
+                        .flatMap(slot -> away.waitLeft(map, group, slot.current(), losses, now).stream()))
+                .toList();
+        return new Resting(map.epoch(), waits.stream().filter(Duration::isPositive).min(Duration::compareTo),
+                (int) waits.stream().filter(wait -> !wait.isPositive()).count());
     }
 
     /** Good shards that would stand better elsewhere; only where nothing more urgent begins. */
@@ -178,19 +183,6 @@ final class MovePlanning {
     }
 
     private static boolean of(Command begun, PgId pg) { return begun instanceof Command.BeginMove move && move.pg().equals(pg); }
-
-    private void see(ClusterMap map, long now) {
-        Set<DiskId> away = new HashSet<>();
-        for (DiskRow disk : map.disks()) {
-            if (disk.state() == DiskState.AWAY || !up(map, disk)) {
-                away.add(disk.id());
-                awaySince.putIfAbsent(disk.id(), now);
-            }
-        }
-        awaySince.keySet().stream().filter(disk -> !away.contains(disk)).forEach(disk -> backSince.put(disk, now));
-        awaySince.keySet().retainAll(away);
-        backSince.values().removeIf(back -> now - back > FLAPS_FOR.toNanos());
-    }
 
     private Optional<Command> plan(ClusterMap map, PgRow group, Function<PgRow, List<GroupLoss>> losses,
             BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted, MoveTargets targets, boolean removes, long now) {
@@ -252,32 +244,12 @@ final class MovePlanning {
     }
 
     private boolean leaves(ClusterMap map, PgRow group, DiskId id, Function<PgRow, List<GroupLoss>> losses, long now) {
-        Optional<DiskRow> disk = map.disk(id);
-        if (disk.isEmpty() || disk.get().state() == DiskState.FAILED || disk.get().state() == DiskState.DRAINING) {
-            return disk.isPresent();
-        }
-        Long since = awaySince.get(id);
-        if (since == null) {
-            return false;
-        }
-        Duration least = backSince.containsKey(id) ? flapWait : up(map, disk.get()) ? shortWait : Duration.ZERO;
-        return waited(group, losses, now - since, least);
-    }
-
-    /** The long wait is only for groups whose worst blob can lose two more. */
-    private boolean waited(PgRow group, Function<PgRow, List<GroupLoss>> losses, long nanos, Duration least) {
-        int gone = losses.apply(group).stream().filter(loss -> loss.pairs() > 0 || loss.garbage() > 0).mapToInt(GroupLoss::gone).max()
-                .orElse(1);
-        return nanos >= (group.scheme().m() - gone >= 2 ? longWait : least).toNanos();
+        return away.waitLeft(map, group, id, losses, now).filter(left -> !left.isPositive()).isPresent();
     }
 
     /** A FULL disk keeps what it has as well as any, and the others may be short of room too. */
     private static boolean isWell(ClusterMap map, DiskId disk) {
-        return map.disk(disk).filter(row -> (row.state() == DiskState.HEALTHY || row.state() == DiskState.FULL) && up(map, row))
+        return map.disk(disk).filter(row -> (row.state() == DiskState.HEALTHY || row.state() == DiskState.FULL) && AwayDisks.up(map, row))
                 .isPresent();
-    }
-
-    private static boolean up(ClusterMap map, DiskRow disk) {
-        return map.osd(disk.osd()).filter(osd -> osd.state() == OsdState.UP).isPresent();
     }
 }

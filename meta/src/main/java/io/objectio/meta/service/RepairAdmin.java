@@ -47,16 +47,19 @@ final class RepairAdmin {
     private final StateCache cache;
     private final MetaLog metaLog;
     private final RepairDesk desk;
+    private final MovePlanning moves;
     private final RepairList list;
     private final BooleanSupplier noManager;
 
-    RepairAdmin(FreshReads reads, StateCache cache, MetaLog metaLog, RepairDesk desk, ObjectNames names, BooleanSupplier noManager) {
+    RepairAdmin(FreshReads reads, StateCache cache, MetaLog metaLog, RepairDesk desk, MovePlanning moves, ObjectNames names,
+            BooleanSupplier noManager) {
         this.noManager = noManager;
         this.list = new RepairList(reads, cache, desk, names);
         this.reads = reads;
         this.cache = cache;
         this.metaLog = metaLog;
         this.desk = desk;
+        this.moves = moves;
     }
 
     Message answer(AdminRequest.OfRepair request) {
@@ -89,7 +92,7 @@ final class RepairAdmin {
                 : desk.etaSeconds(damaged.stream().map(DamagedBlob::toMend).reduce(reader.toRepair(map), Volume::plus));
         return new AdminResponse.RepairStatus(settings.paused(), settings.bytesPerSecond(), queue, Math.min(queue, view.inFlight()),
                 view.completed(),
-                eta, RepairReason.of(reader, map, counts, view, waiting), counts.missing(), counts.lost(),
+                eta, RepairReason.of(reader, map, counts, view, waiting, moves.resting(map)), counts.missing(), counts.lost(),
                 moving, (int) waiting, reader.spread(map).misplacedShards(),
                 view.findings(), view.workers(), view.speed().bytes(), view.speed().shards(), rates(map, view),
                 view.passes().stream().map(RepairAdmin::told).toList());

@@ -2,17 +2,20 @@ package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.config.ByteRate;
+import io.objectio.common.config.Durations;
 import io.objectio.meta.command.RepairSettings;
 import io.objectio.meta.state.Counts;
 import io.objectio.meta.state.MetaReader;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The line of {@code repair status} that says why repair goes at its speed, or stands still. */
 final class RepairReason {
     private RepairReason() {}
 
-    /** waiting: slots that are at rest on a disk that is not there. */
-    static String of(MetaReader reader, ClusterMap map, Counts counts, RepairDesk.View view, long waiting) {
+    /** waiting: slots that are at rest on a disk that is not there; resting: why, if the leader has judged this map. */
+    static String of(MetaReader reader, ClusterMap map, Counts counts, RepairDesk.View view, long waiting,
+            Optional<MovePlanning.Resting> resting) {
         RepairSettings settings = reader.repairSettings();
         if (settings.paused()) {
             return "paused by an operator"
@@ -23,17 +26,20 @@ final class RepairReason {
             return "no repair manager is in touch with the metadata leader";
         }
         if (view.candidates().isEmpty()) {
-            return RepairDesk.queue(reader.countsBy(map)) == 0 && waiting == 0 ? nothingMissing(reader, map, view) : noDisk(map, waiting);
+            return RepairDesk.queue(reader.countsBy(map)) == 0 && waiting == 0
+                    ? nothingMissing(reader, map, view)
+                    : noDisk(map, waiting, resting);
         }
         boolean allWait = view.candidates().stream().allMatch(candidate -> view.waiting().containsKey(candidate.work()));
         if (allWait) {
-            return standstill(map, counts, view, waiting);
+            return standstill(map, counts, view, waiting, resting);
         }
         String limit = settings.bytesPerSecond() > 0 ? "limited by an operator to " + new ByteRate(settings.bytesPerSecond()) + "; " : "";
         return limit + view.pace().orElse("a repair manager is about to take the next task");
     }
 
-    private static String standstill(ClusterMap map, Counts counts, RepairDesk.View view, long waiting) {
+    private static String standstill(ClusterMap map, Counts counts, RepairDesk.View view, long waiting,
+            Optional<MovePlanning.Resting> resting) {
         Optional<String> lastTry = view.candidates().stream().filter(candidate -> !candidate.lacksDisk()).findFirst()
                 .map(candidate -> view.waiting().get(candidate.work()));
         boolean onlyStandIns = view.candidates().stream()
@@ -43,7 +49,7 @@ final class RepairReason {
         }
         Optional<String> failed = lastTry.map(cause -> whatFailed(counts) + cause);
         return waiting > 0
-                ? noDisk(map, waiting) + failed.map("; of the rest "::concat).orElse("")
+                ? noDisk(map, waiting, resting) + failed.map("; of the rest "::concat).orElse("")
                 : failed.orElse(
                         "no disk can take what is missing (" + writable(map) + " disks take shards): delete objects, or add a disk");
     }
@@ -71,11 +77,20 @@ final class RepairReason {
                 : "nothing to repair";
     }
 
-    private static String noDisk(ClusterMap map, long slots) {
+    private static String noDisk(ClusterMap map, long slots, Optional<MovePlanning.Resting> resting) {
         long writable = writable(map);
         return slots + " slots are on disks that are away or have failed" + (map.pgs().stream().allMatch(pg -> writable < pg.slots().size())
                 ? ", and only " + writable + " disks take shards: bring a disk back, replace it or add one"
-                : ": they are waited for, or there is no other disk to take them (" + writable + " disks take shards)");
+                : resting.map(why -> atRest(why, writable)).orElse(""));
+    }
+
+    private static String atRest(MovePlanning.Resting why, long writable) {
+        String noTarget = why.withoutTarget() == 0
+                ? ""
+                : "; no other disk can take " + why.withoutTarget() + " of them (" + writable
+                        + " disks take shards): bring a disk back, replace it or add one";
+        return noTarget + why.waitEnds().map(left -> "; a disk that is away may come back, and is waited for "
+                + Durations.text(Duration.ofSeconds(Math.ceilDiv(left.toNanos(), 1_000_000_000))) + " more").orElse("");
     }
 
     private static long writable(ClusterMap map) { return map.disks().stream().filter(disk -> map.writable(disk.id())).count(); }

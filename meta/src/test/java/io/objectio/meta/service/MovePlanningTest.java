@@ -62,6 +62,11 @@ class MovePlanningTest {
     private static DiskId disk(int number) { return new DiskId(7, number); }
 
     private List<Command> plan(long seconds) {
+        return planning.plan(map(), _ -> List.of(new GroupLoss(gone, 0, 0, -1, objects, 0, true)), (_, _) -> complete, wanted,
+                new MoveTargets.Sizes(_ -> free, _ -> 1), removes, seconds * SECOND);
+    }
+
+    private ClusterMap map() {
         List<OsdRow> osds = IntStream.rangeClosed(1, 4)
                 .mapToObj(n -> new OsdRow(new OsdId("osd" + n), "osd" + n, down.contains(n) ? OsdState.DOWN : OsdState.UP)).toList();
         List<DiskRow> disks = IntStream.rangeClosed(1, 8)
@@ -69,11 +74,24 @@ class MovePlanningTest {
                         states.getOrDefault(n, DiskState.HEALTHY), 1000, new FailureDomain("dc1", racks.get(n - 1), "host" + (n + 1) / 2)))
                 .toList();
         PgRow group = new PgRow(PG, CodingScheme.RS_4_2, EPOCH, slots);
-        return planning.plan(new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks,
-                Stream.concat(Stream.of(group), otherGroups.stream()).toList(), full),
-                _ -> List.of(new GroupLoss(gone, 0, 0, -1, objects, 0, true)), (_, _) -> complete,
-                wanted,
-                new MoveTargets.Sizes(_ -> free, _ -> 1), removes, seconds * SECOND);
+        return new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9), osds, disks,
+                Stream.concat(Stream.of(group), otherGroups.stream()).toList(), full);
+    }
+
+    @Test
+    @DisplayName("R23: a slot that rests on a disk that is not there is known to wait for it, or to have nowhere to go")
+    void whySlotsRestIsKnown() {
+        states.putAll(Map.of(3, DiskState.AWAY, 7, DiskState.FAILED, 8, DiskState.FAILED));
+        plan(0);
+        plan(2);
+        assertThat(planning.resting(map())).contains(new MovePlanning.Resting(map().epoch(), Optional.of(Duration.ofSeconds(3)), 0));
+
+        assertThat(plan(5)).isEmpty();
+        assertThat(planning.resting(map())).contains(new MovePlanning.Resting(map().epoch(), Optional.empty(), 1));
+
+        states.remove(7);
+        assertThat(plan(6)).hasSize(1);
+        assertThat(planning.resting(map())).isEmpty();
     }
 
     @Test
