@@ -94,7 +94,7 @@ class LogMovedAwayTest {
                 Members.Member two = Members.start(group.get(1));
                 Members.Member third = Members.start(group.get(2))) {
             List<Members.Member> all = List.of(one, two, third);
-            Members.Member leader = Members.leader(all);
+            Members.Member leader = Members.firstLeader(all);
             leader.putNow("before");
             RaftMemberConfig config = group.get(all.indexOf(leader));
             Files.delete(openSegment(config.directory()));

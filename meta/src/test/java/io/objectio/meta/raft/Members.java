@@ -116,6 +116,12 @@ final class Members {
         }
     }
 
+    /** Of a new group, once each member has an entry: Ratis counts no vote of a member whose log is empty, so till then the leader cannot be replaced. */
+    static Member firstLeader(List<Member> members) {
+        await("each has an entry", () -> members.stream().allMatch(member -> member.raft().committed() >= 0));
+        return leader(members);
+    }
+
     /** Waits for one that leads. */
     static Member leader(List<Member> members) {
         await("a leader", () -> members.stream().anyMatch(member -> member.raft().leading()));

@@ -187,7 +187,7 @@ class MembershipTest {
         for (RaftMemberConfig config : configs) {
             members.add(Members.start(config));
         }
-        Members.Member old = leader();
+        Members.Member old = Members.firstLeader(members);
         RaftMemberConfig ofOld = configs.get(members.indexOf(old));
         old.putNow("committed");
         members.remove(old);

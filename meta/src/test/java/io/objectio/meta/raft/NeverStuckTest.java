@@ -55,6 +55,7 @@ class NeverStuckTest {
         for (RaftMemberConfig config : Members.group(directory, 3)) {
             running.put(config, Members.start(config));
         }
+        Members.firstLeader(List.copyOf(running.values()));
         for (int round = 0; round < ROUNDS; round++) {
             story.clear();
             Members.Member leader = Members.leader(List.copyOf(running.values()));

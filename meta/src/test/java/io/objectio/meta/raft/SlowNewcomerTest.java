@@ -54,7 +54,7 @@ class SlowNewcomerTest {
         for (RaftMemberConfig config : Members.group(directory, count)) {
             start(config.self(), config.begin());
         }
-        return Members.leader(members);
+        return Members.firstLeader(members);
     }
 
     private static void admitOneThatIsGone(Members.Member leader) throws IOException {
@@ -175,7 +175,7 @@ class SlowNewcomerTest {
             timeouts = new RaftTimeouts(timeouts.min(), members.size() < 3 ? timeouts.max() : Duration.ofDays(1));
             start(config.self(), config.begin());
         }
-        Members.Member first = Members.leader(members);
+        Members.Member first = Members.firstLeader(members);
         Members.Member leaving = members.getLast();
         List<Members.Member> rest = members.stream().filter(member -> !member.equals(first) && !member.equals(leaving)).toList();
         first.putNow("before");
