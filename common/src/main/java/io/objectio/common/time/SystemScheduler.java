@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The real scheduler: one daemon thread. A repeated action that finds no memory or no thread ends the process, as a full heap does: it would never run again, and
@@ -69,12 +70,13 @@ public final class SystemScheduler implements Scheduler {
         };
     }
 
-    private static Runnable guarded(Runnable action) {
+    private Runnable guarded(Runnable action) {
         return () -> {
             try {
                 action.run();
             } catch (RuntimeException | Error e) {
-                log.error("scheduled action failed", e);
+                // The close does not wait for it, and what it works on is closed next.
+                log.atLevel(executor.isShutdown() ? Level.DEBUG : Level.ERROR).setCause(e).log("scheduled action failed");
             }
         };
     }
