@@ -159,7 +159,7 @@ final class RepairDesk {
     /** What the queue looks like to people, at one moment. checked: groups of which findings are being looked at. */
     record View(List<RepairOrder.Candidate> candidates, Map<RepairOrder.Work, NodeId> active, Map<RepairOrder.Work, String> waiting,
             int findings, Optional<String> findingsRest, int workers, long inFlight, long completed, Set<PgId> checked,
-            Optional<String> pace,
+            Optional<String> pace, Optional<RepairLeases.Overdue> overdue,
             RepairRates.Sums speed, List<PassesUnderWay.Seen> passes) {}
 
     synchronized View view(MetaReader reader) {
@@ -178,7 +178,8 @@ final class RepairDesk {
         candidates.forEach(candidate -> whyItWaits(candidate, now).ifPresent(why -> waiting.put(candidate.work(), why)));
         return new View(candidates, active, waiting, checks.open().size(), checks.open().whyResting(), rates.workers(now),
                 rates.inFlight(now),
-                rates.completed(), checks.groupsOfFindings(), rates.pace(now), rates.speed(now), checks.passes(reader.repairSettings()));
+                rates.completed(), checks.groupsOfFindings(), rates.pace(now), leases.overdue(now), rates.speed(now),
+                checks.passes(reader.repairSettings()));
     }
 
     /** Empty while nothing goes on: then there is no end in sight. */

@@ -4,6 +4,7 @@ import io.objectio.common.id.NodeId;
 import io.objectio.common.id.PgId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,8 @@ import java.util.Set;
 final class RepairLeases {
     /** A worker reports each second; after this it is gone. */
     static final Duration LEASE = Duration.ofSeconds(15);
+    /** More than the longest time between two reports that a worker can be set to. */
+    private static final Duration OVERDUE = Duration.ofSeconds(6);
     private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
     private static final int MAX_DOUBLINGS = 6;
 
@@ -32,6 +35,9 @@ final class RepairLeases {
 
     /** A failed try: when the next one may be, and why it failed. */
     record Waiting(int failures, long until, String cause) {}
+
+    /** A worker whose report is overdue, and the time until its leases run out. */
+    record Overdue(NodeId worker, Duration left) {}
 
     private final Map<Long, Lease> leases = new HashMap<>();
     private final Set<PgId> groups = new HashSet<>();
@@ -103,6 +109,12 @@ final class RepairLeases {
         List<Lease> gone = new ArrayList<>(leases.values().stream().filter(lease -> lease.until() - now < 0).toList());
         gone.forEach(this::drop);
         return gone;
+    }
+
+    /** The one that has been silent longest, if any is overdue. */
+    Optional<Overdue> overdue(long now) {
+        return leases.values().stream().map(lease -> new Overdue(lease.worker(), Duration.ofNanos(Math.max(0, lease.until() - now))))
+                .min(Comparator.comparing(Overdue::left)).filter(first -> LEASE.minus(first.left()).compareTo(OVERDUE) >= 0);
     }
 
     /** A worker asks once at a time, so a lease that it does not name is one that it never heard of. */

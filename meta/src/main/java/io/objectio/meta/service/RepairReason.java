@@ -25,6 +25,10 @@ final class RepairReason {
         if (view.workers() == 0) {
             return "no repair manager is in touch with the metadata leader";
         }
+        if (view.overdue().isPresent()) {
+            RepairLeases.Overdue overdue = view.overdue().get();
+            return "repair manager " + overdue.worker() + " does not report; its tasks are taken from it in " + seconds(overdue.left());
+        }
         if (view.candidates().isEmpty()) {
             return RepairDesk.queue(reader.countsBy(map)) == 0 && waiting == 0
                     ? nothingMissing(reader, map, view)
@@ -89,9 +93,11 @@ final class RepairReason {
                 ? ""
                 : "; no other disk can take " + why.withoutTarget() + " of them (" + writable
                         + " disks take shards): bring a disk back, replace it or add one";
-        return noTarget + why.waitEnds().map(left -> "; a disk that is away may come back, and is waited for "
-                + Durations.text(Duration.ofSeconds(Math.ceilDiv(left.toNanos(), 1_000_000_000))) + " more").orElse("");
+        return noTarget + why.waitEnds().map(left -> "; a disk that is away may come back, and is waited for " + seconds(left) + " more")
+                .orElse("");
     }
+
+    private static String seconds(Duration left) { return Durations.text(Duration.ofSeconds(Math.ceilDiv(left.toNanos(), 1_000_000_000))); }
 
     private static long writable(ClusterMap map) { return map.disks().stream().filter(disk -> map.writable(disk.id())).count(); }
 }

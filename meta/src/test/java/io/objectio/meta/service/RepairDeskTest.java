@@ -16,7 +16,9 @@ import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.meta.RepairTask;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -91,6 +93,25 @@ class RepairDeskTest {
             desk.expire(reader);
             return desk.repairing(StateDriver.PG);
         })).isFalse();
+    }
+
+    @Test
+    @DisplayName("R23: repair status names a manager that has died with tasks, in place of what that said last")
+    void aSilentWorkerIsTheReason() {
+        leaseAFinding();
+        nanos.addAndGet(Duration.ofSeconds(5).toNanos());
+        assertThat(reason()).startsWith("looks at shards");
+
+        nanos.addAndGet(Duration.ofSeconds(2).toNanos());
+        assertThat(reason()).isEqualTo("repair manager repair1 does not report; its tasks are taken from it in 8s");
+
+        lease();
+        assertThat(reason()).startsWith("looks at shards");
+    }
+
+    private String reason() {
+        return driver.reading(
+                reader -> RepairReason.of(reader, reader.map(), reader.countsBy(reader.map()), desk.view(reader), 0, Optional.empty()));
     }
 
     @Test
