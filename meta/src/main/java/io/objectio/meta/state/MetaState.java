@@ -181,7 +181,7 @@ public final class MetaState {
             return ClusterCatalog.init(new Step(rows, time, init.generation(), 0), init);
         }
         int generation = ClusterCatalog.find(rows).map(ClusterCatalog.Identity::generation)
-                .orElseThrow(() -> new Refusal(MetaError.BAD_REQUEST, "the cluster is not initialised: its first command is InitCluster"));
+                .orElseThrow(() -> new Refusal(MetaError.BUSY, "the cluster is being made: its first command is InitCluster"));
         Step step = new Step(rows, time, generation, 0);
         return switch (command.command()) {
             case Command.Outside(var mutation) -> {

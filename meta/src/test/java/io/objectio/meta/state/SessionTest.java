@@ -105,7 +105,7 @@ class SessionTest {
         assertRefused(driver.submitWithout(new Mutation.CreateBucket("a", StateDriver.ACCOUNT, "r")), MetaError.BAD_REQUEST);
         MetaState empty = new MetaState(new io.objectio.meta.store.MemoryRowStore());
         assertRefused(empty.apply(io.objectio.meta.command.LogEntry.of(LogCommand.of(StateDriver.START,
-                new Command.EndSession(session))), 1, 1).getFirst(), MetaError.BAD_REQUEST);
+                new Command.EndSession(session))), 1, 1).getFirst(), MetaError.BUSY);
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.objectio.osd.store.DiskStore;
 import io.objectio.protocol.client.MetaChannel;
 import io.objectio.protocol.meta.DiskReport;
 import io.objectio.protocol.meta.Finding;
+import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
@@ -290,7 +291,7 @@ public final class MetaReporter implements AutoCloseable {
             if (answer instanceof MutationAnswer.Done) {
                 registeredNow();
             } else {
-                if (answer instanceof MutationAnswer.Refused(var error, var message)) {
+                if (answer instanceof MutationAnswer.Refused(var error, var message) && error != MetaError.BUSY) {
                     accepted = false;
                     refused(error + ": " + message);
                 }

@@ -16,6 +16,7 @@ import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
+import io.objectio.common.ops.Warnings;
 import io.objectio.common.time.ManualTime;
 import io.objectio.osd.disk.DiskCondition;
 import io.objectio.osd.segment.LogDamage;
@@ -217,6 +218,15 @@ class MetaReporterTest {
         pass(6);
         assertThat(meta.told(Mutation.DiskChanged.class))
                 .containsExactly(new Mutation.DiskChanged(DISK, Incarnation.of(1, 1), DiskState.HEALTHY, "back"));
+    }
+
+    @Test
+    void aClusterThatIsBeingMadeIsWaitedForWithoutAnError() {
+        meta.answer = Optional.of(new MutationAnswer.Refused(MetaError.BUSY, "being made"));
+        assertThat(Warnings.of(MetaReporter.class, reporter::start)).noneMatch(line -> line.contains("being made"));
+        meta.answer = Optional.empty();
+        pass(9);
+        assertThat(meta.told(Mutation.RegisterOsd.class)).hasSize(2);
     }
 
     @Test

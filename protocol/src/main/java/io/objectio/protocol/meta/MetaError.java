@@ -17,7 +17,7 @@ public enum MetaError {
     NOT_LEADER,
     /** No leader with a majority now: nothing is known to have been done. Try again. */
     NO_QUORUM,
-    /** The queue is full, nothing was done. Try again after a pause. */
+    /** The queue is full, or the cluster is just being made; nothing was done. Try again after a pause. */
     BUSY,
     /** It may have been done: repeat it under the same session and number. */
     INDETERMINATE,
