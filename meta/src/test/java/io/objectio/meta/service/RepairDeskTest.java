@@ -109,9 +109,21 @@ class RepairDeskTest {
         assertThat(reason()).startsWith("looks at shards");
     }
 
-    private String reason() {
+    @Test
+    void slotsWithNowhereToGoAreToldApartFromThoseThatWaitForTheirDisk() {
+        lease();
+        var resting = new MovePlanning.Resting(driver.reading(MetaReader::map).epoch(), Optional.of(Duration.ofMillis(4_200)), 2);
+
+        assertThat(reason(3, Optional.of(resting)))
+                .startsWith("3 slots are on disks that are away or have failed; no other disk can take 2 of them")
+                .endsWith("or add one; a disk that is away may come back, and is waited for 5s more");
+    }
+
+    private String reason() { return reason(0, Optional.empty()); }
+
+    private String reason(int waiting, Optional<MovePlanning.Resting> resting) {
         return driver.reading(
-                reader -> RepairReason.of(reader, reader.map(), reader.countsBy(reader.map()), desk.view(reader), 0, Optional.empty()));
+                reader -> RepairReason.of(reader, reader.map(), reader.countsBy(reader.map()), desk.view(reader), waiting, resting));
     }
 
     @Test
