@@ -37,7 +37,7 @@ public final class RepairNode implements AutoCloseable {
 
     @Override
     public void close() {
-        worker.close();
+        worker.leave();
         log.info("repair manager stopped");
     }
 }

@@ -87,6 +87,9 @@ final class RepairDesk {
         request.ended().forEach(ended -> end(reader, ended, request.worker(), now));
         List<Long> unknown = request.held().stream().filter(lease -> !leases.renew(lease, request.worker(), now)).toList();
         leases.forgotten(request.worker(), request.held()).forEach(lease -> takeBack(reader, lease));
+        if (request.want() == MetaRequest.LeaseRepair.LEAVING) {
+            rates.left(request.worker());
+        }
         expire(reader);
         RepairSettings settings = reader.repairSettings();
         rates.limitIs(settings.bytesPerSecond());

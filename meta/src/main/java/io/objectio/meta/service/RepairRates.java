@@ -88,6 +88,9 @@ final class RepairRates {
         }
     }
 
+    /** It has said that it stops; what it made stays in the sums. */
+    void left(NodeId worker) { workers.remove(worker); }
+
     private void add(RepairReport.Figures now, RepairReport.Figures before) {
         Map<DiskId, RepairReport.DiskWork> disks = new HashMap<>(sums.disks());
         for (RepairReport.DiskWork work : now.disks()) {

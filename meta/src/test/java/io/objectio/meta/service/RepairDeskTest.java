@@ -62,18 +62,20 @@ class RepairDeskTest {
                 .isInstanceOfSatisfying(RepairTask.Check.class, check -> assertThat(check.blobs()).hasSize(2));
     }
 
-    private List<RepairTask> lease() {
+    private List<RepairTask> lease() { return lease(List.of(), 1); }
+
+    private List<RepairTask> lease(List<RepairReport.Ended> ended, int want) {
         var figures = new RepairReport.Figures(1, 0, 0, 0, 0, 0, 0, List.of(), "", RepairReport.Brakes.NONE);
-        var request = new MetaRequest.LeaseRepair(new NodeId("repair1"), figures, List.of(), List.of(), 1);
+        var request = new MetaRequest.LeaseRepair(new NodeId("repair1"), figures, List.of(), ended, want);
         return driver.reading(reader -> desk.lease(reader, request)).tasks();
     }
 
-    private void leaseAFinding() {
+    private long leaseAFinding() {
         BlobId blob = driver.nextBlob();
         driver.put(driver.createBucket("photos"), "k", "etag", driver.body(StateDriver.blob(blob, 100)));
         desk.findings(driver.reading(MetaReader::map),
                 List.of(new Finding(new ShardId(StateDriver.PG, blob, 0), StateDriver.disk(1), Finding.Kind.CORRUPT)));
-        assertThat(lease()).hasSize(1);
+        return assertThat(lease()).singleElement().actual().lease();
     }
 
     @Test
@@ -107,6 +109,18 @@ class RepairDeskTest {
 
         lease();
         assertThat(reason()).startsWith("looks at shards");
+    }
+
+    @Test
+    @DisplayName("R23: a manager that says it stops is not counted any more, and its task is the next one's at once")
+    void aWorkerThatLeavesIsNotWaitedFor() {
+        var givenBack = new RepairReport.Ended(leaseAFinding(), false, RepairReport.Ended.RECALLED, List.of());
+
+        assertThat(lease(List.of(givenBack), MetaRequest.LeaseRepair.LEAVING)).isEmpty();
+
+        assertThat(reason()).isEqualTo("no repair manager is in touch with the metadata leader");
+        assertThat(desk.repairing(StateDriver.PG)).isFalse();
+        assertThat(lease()).hasSize(1);
     }
 
     @Test

@@ -153,10 +153,13 @@ public sealed interface MetaRequest extends Message {
      *
      * @param held  leases that it works on: they are renewed
      * @param ended leases that it is done with
-     * @param want  how many more tasks it takes. Answer: RepairLeased
+     * @param want  how many more tasks it takes, or {@link #LEAVING}. Answer: RepairLeased
      */
     record LeaseRepair(NodeId worker, RepairReport.Figures figures, List<Long> held, List<RepairReport.Ended> ended,
             int want) implements OfRepair {
+        /** The last report of a worker that is being stopped. A leader that does not know it takes it for zero. */
+        public static final int LEAVING = -1;
+
         public LeaseRepair {
             held = List.copyOf(held);
             ended = List.copyOf(ended);

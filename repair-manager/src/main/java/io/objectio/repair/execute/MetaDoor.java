@@ -65,6 +65,19 @@ public final class MetaDoor {
         throw unexpected(request, answer);
     }
 
+    /** One try, at the member that answered last; also when the door is closed. */
+    void leave(MetaRequest.LeaseRepair request, Duration within) throws OutOfReachException, InterruptedException {
+        try {
+            Message answer = rpc.call(addresses.get(first), request, within).get();
+            answer.payload().release();
+            if (!(answer instanceof MetaResponse.RepairLeased)) {
+                throw unexpected(request, answer);
+            }
+        } catch (ExecutionException e) {
+            throw new OutOfReachException(addresses.get(first) + ": " + e.getCause());
+        }
+    }
+
     MetaResponse.RepairBlobs list(PgId pg, Optional<BlobId> after, int gone, int limit) throws OutOfReachException, InterruptedException {
         return blobs(new MetaRequest.ListRepairBlobs(pg, after, gone, limit));
     }
@@ -163,7 +176,7 @@ public final class MetaDoor {
         }
     }
 
-    private static OutOfReachException unexpected(MetaRequest request, MetaResponse answer) {
+    private static OutOfReachException unexpected(MetaRequest request, Message answer) {
         return new OutOfReachException("meta answered " + request.getClass().getSimpleName() + " with " + answer);
     }
 

@@ -12,6 +12,7 @@ import io.objectio.protocol.meta.RepairTask;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.repair.budget.RepairConfig;
 import io.objectio.repair.plan.RepairPlanner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,8 @@ import org.slf4j.LoggerFactory;
 public final class Worker implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Worker.class);
     private static final long RETRY_MILLIS = 500;
+    /** For the tasks to end, and again for the leader to hear of it. */
+    private static final Duration LEAVE_WITHIN = Duration.ofSeconds(1);
 
     private final NodeId node;
     private final long run;
@@ -165,11 +168,37 @@ public final class Worker implements AutoCloseable {
             log.error("repair task failed task={}", task, e);
             result = TaskRun.Result.waits("a fault of the repair manager, its log has it: " + e);
         } finally {
+            if (!result.progress() && !tools.meta().open()) {
+                // Ended by the stop, which is no failed try.
+                result = TaskRun.Result.recalled(result.shards());
+            }
             synchronized (endedLock) {
                 ended.add(new RepairReport.Ended(task.lease(), result.progress(), result.cause(), result.shards()));
             }
             held.remove(task.lease());
             changed.release();
+        }
+    }
+
+    /** Closes, and gives the tasks back, so that other workers need not wait for their leases to run out. Takes two seconds at most. */
+    public void leave() {
+        boolean heard = inTouch;
+        close();
+        try {
+            if (heard && threads.awaitTermination(LEAVE_WITHIN.toNanos(), TimeUnit.NANOSECONDS)) {
+                tools.meta().leave(lastReport(), LEAVE_WITHIN);
+            }
+        } catch (OutOfReachException e) {
+            log.info("meta was not told of the stop, and finds it out by the silence cause=\"{}\"", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private MetaRequest.LeaseRepair lastReport() {
+        synchronized (endedLock) {
+            return new MetaRequest.LeaseRepair(node, figures.report(run, "", tools.gate().brakes()), List.of(), ended,
+                    MetaRequest.LeaseRepair.LEAVING);
         }
     }
 

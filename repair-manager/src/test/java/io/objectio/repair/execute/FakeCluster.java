@@ -95,6 +95,8 @@ final class FakeCluster implements Rpc {
     long throttle;
     Epoch mapEpoch = Epoch.of(1, 1);
     boolean replacesNothing;
+    /** The last report was that of a worker that stops. */
+    boolean left;
     /** Every request is done twice. */
     boolean repeats;
     Predicate<Message> down = _ -> false;
@@ -230,6 +232,7 @@ final class FakeCluster implements Rpc {
             }
         });
         leases.retainAll(request.held());
+        left = request.want() == MetaRequest.LeaseRepair.LEAVING;
         List<RepairTask> tasks = new ArrayList<>();
         if (leases.isEmpty() && request.want() > 0) {
             if (!doubted.isEmpty()) {

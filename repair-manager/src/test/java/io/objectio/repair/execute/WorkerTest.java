@@ -140,6 +140,22 @@ class WorkerTest {
     }
 
     @Test
+    @DisplayName("R23: a manager that is stopped gives its task back, and not as a failed try")
+    void givesItsTasksBackWhenStopped() throws Exception {
+        FakeCluster cluster = filled(1, 0, 1_000);
+        cluster.throttle = 1 << 10;
+        cluster.lose(3, 7);
+
+        try (Worker worker = start(cluster)) {
+            await(() -> worker.inTouch() && worker.figures().shards() > 0);
+            worker.leave();
+        }
+
+        assertThat(cluster.ended).singleElement().matches(RepairReport.Ended::recalled);
+        assertThat(cluster.left).isTrue();
+    }
+
+    @Test
     @DisplayName("R9, D20: a damaged source that a rebuild meets is mended too, without a read or a scrub")
     void mendsADamagedSource() throws Exception {
         FakeCluster cluster = filled(1, 0, 10);
