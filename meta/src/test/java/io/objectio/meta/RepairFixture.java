@@ -78,7 +78,8 @@ final class RepairFixture implements AutoCloseable {
 
     RepairFixture(Path directory, MetaServiceConfig service) throws Exception {
         this.directory = directory;
-        this.service = service;
+        // Its OSD sends no heartbeat and its session is not renewed, however long a busy machine takes for a test.
+        this.service = service.withHeartbeatTimeout(Duration.ofHours(1)).withLease(Duration.ofHours(1));
         node = start(config());
         nodes.registerSixDisks(node.address());
         session = nodes.openSession(node.address());

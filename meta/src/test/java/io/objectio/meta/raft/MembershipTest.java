@@ -257,7 +257,8 @@ class MembershipTest {
         members.add(stranger);
         assertThatThrownBy(() -> get(leader.raft().admit(three, third.incarnation()))).as("an OSD's certificate makes no member")
                 .hasMessageContaining("meta3");
-        assertThat(leader.putNow("still")).isEqualTo(2);
+        // That takes 20 s, in which a busy machine may bring an election about.
+        assertThat(Members.leader(List.of(leader, second)).putNow("still")).isEqualTo(2);
     }
 
     private static RaftMemberConfig withTls(RaftMemberConfig config, NodeTls tls) {
