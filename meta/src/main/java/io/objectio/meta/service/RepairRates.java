@@ -170,7 +170,7 @@ final class RepairRates {
 
     /** Until all that is made; empty where there is nothing to make, or nothing is made. */
     Optional<Long> etaSeconds(Volume left, long now) {
-        return left.shards() == 0 ? Optional.empty() : forecast.seconds(left, now);
+        return left.shards() == 0 || workers(now) == 0 ? Optional.empty() : forecast.seconds(left, now);
     }
 
     /** An operator's limit, 0 for none: what was learnt under another is forgotten. */

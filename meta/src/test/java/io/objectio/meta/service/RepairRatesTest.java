@@ -99,6 +99,20 @@ class RepairRatesTest {
     }
 
     @Test
+    @DisplayName("S30: without a repair manager there is no ETA, whatever the last one made")
+    void saysNoEndWhenTheLastWorkerHasLeft() {
+        Volume left = new Volume(1_000, 16_000);
+        for (int second = 0; second <= 10; second++) {
+            rates.report(ONE, figures(1, second * 20L), second * SECOND);
+        }
+        assertThat(rates.etaSeconds(left, 10 * SECOND)).isPresent();
+
+        rates.left(ONE);
+
+        assertThat(rates.etaSeconds(left, 10 * SECOND)).isEmpty();
+    }
+
+    @Test
     @DisplayName("S30: a repair that waits for its limit after a large shard keeps its ETA")
     void foretellsTheEndWhileALargeShardIsPaidFor() {
         RepairReport.Brakes low = new RepairReport.Brakes(SMALL, 0);
