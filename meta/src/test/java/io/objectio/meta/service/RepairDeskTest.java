@@ -62,20 +62,20 @@ class RepairDeskTest {
                 .isInstanceOfSatisfying(RepairTask.Check.class, check -> assertThat(check.blobs()).hasSize(2));
     }
 
-    private List<RepairTask> lease() { return lease(List.of(), 1); }
+    private List<RepairTask> lease() { return lease(1); }
 
-    private List<RepairTask> lease(List<RepairReport.Ended> ended, int want) {
+    private List<RepairTask> lease(int want) {
         var figures = new RepairReport.Figures(1, 0, 0, 0, 0, 0, 0, List.of(), "", RepairReport.Brakes.NONE);
-        var request = new MetaRequest.LeaseRepair(new NodeId("repair1"), figures, List.of(), ended, want);
+        var request = new MetaRequest.LeaseRepair(new NodeId("repair1"), figures, List.of(), List.of(), want);
         return driver.reading(reader -> desk.lease(reader, request)).tasks();
     }
 
-    private long leaseAFinding() {
+    private void leaseAFinding() {
         BlobId blob = driver.nextBlob();
         driver.put(driver.createBucket("photos"), "k", "etag", driver.body(StateDriver.blob(blob, 100)));
         desk.findings(driver.reading(MetaReader::map),
                 List.of(new Finding(new ShardId(StateDriver.PG, blob, 0), StateDriver.disk(1), Finding.Kind.CORRUPT)));
-        return assertThat(lease()).singleElement().actual().lease();
+        assertThat(lease()).hasSize(1);
     }
 
     @Test
@@ -114,13 +114,16 @@ class RepairDeskTest {
     @Test
     @DisplayName("R23: a manager that says it stops is not counted any more, and its task is the next one's at once")
     void aWorkerThatLeavesIsNotWaitedFor() {
-        var givenBack = new RepairReport.Ended(leaseAFinding(), false, RepairReport.Ended.RECALLED, List.of());
+        var blobs = List.of(new RepairTask.CheckedBlob(StateDriver.PG, driver.nextBlob(), List.of(0)));
+        var answer = desk.check(blobs);
+        assertThat(lease()).hasSize(1);
 
-        assertThat(lease(List.of(givenBack), MetaRequest.LeaseRepair.LEAVING)).isEmpty();
+        assertThat(lease(MetaRequest.LeaseRepair.LEAVING)).isEmpty();
 
         assertThat(reason()).isEqualTo("no repair manager is in touch with the metadata leader");
-        assertThat(desk.repairing(StateDriver.PG)).isFalse();
-        assertThat(lease()).hasSize(1);
+        assertThat(answer).isNotDone();
+        assertThat(lease()).singleElement()
+                .isInstanceOfSatisfying(RepairTask.Check.class, check -> assertThat(check.blobs()).isEqualTo(blobs));
     }
 
     @Test

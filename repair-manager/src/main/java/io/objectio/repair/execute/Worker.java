@@ -168,12 +168,11 @@ public final class Worker implements AutoCloseable {
             log.error("repair task failed task={}", task, e);
             result = TaskRun.Result.waits("a fault of the repair manager, its log has it: " + e);
         } finally {
-            if (!result.progress() && !tools.meta().open()) {
-                // Ended by the stop, which is no failed try.
-                result = TaskRun.Result.recalled(result.shards());
-            }
-            synchronized (endedLock) {
-                ended.add(new RepairReport.Ended(task.lease(), result.progress(), result.cause(), result.shards()));
+            // What the stop has ended is no failed try: the leader takes back whole what is not named.
+            if (result.progress() || tools.meta().open()) {
+                synchronized (endedLock) {
+                    ended.add(new RepairReport.Ended(task.lease(), result.progress(), result.cause(), result.shards()));
+                }
             }
             held.remove(task.lease());
             changed.release();

@@ -95,7 +95,7 @@ final class FakeCluster implements Rpc {
     long throttle;
     Epoch mapEpoch = Epoch.of(1, 1);
     boolean replacesNothing;
-    /** The last report was that of a worker that stops. */
+    /** The last report was that of a worker that stops, and it holds no lease. */
     boolean left;
     /** Every request is done twice. */
     boolean repeats;
@@ -232,7 +232,7 @@ final class FakeCluster implements Rpc {
             }
         });
         leases.retainAll(request.held());
-        left = request.want() == MetaRequest.LeaseRepair.LEAVING;
+        left = request.want() == MetaRequest.LeaseRepair.LEAVING && leases.isEmpty();
         List<RepairTask> tasks = new ArrayList<>();
         if (leases.isEmpty() && request.want() > 0) {
             if (!doubted.isEmpty()) {

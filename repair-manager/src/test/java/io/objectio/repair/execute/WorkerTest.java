@@ -151,7 +151,7 @@ class WorkerTest {
             worker.leave();
         }
 
-        assertThat(cluster.ended).singleElement().matches(RepairReport.Ended::recalled);
+        assertThat(cluster.ended).allMatch(RepairReport.Ended::progress);
         assertThat(cluster.left).isTrue();
     }
 
