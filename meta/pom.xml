@@ -6,6 +6,8 @@
   <artifactId>meta</artifactId>
   <properties>
     <objectio.testClasses>6</objectio.testClasses>
+    <!-- Raft runs on the real clock here, and beside the other modules' tests the serial collector stops it for up to two seconds. -->
+    <objectio.unitJvm>-XX:TieredStopAtLevel=1 -XX:+UseZGC</objectio.unitJvm>
   </properties>
   <dependencies>
     <dependency><groupId>io.objectio</groupId><artifactId>common</artifactId></dependency>

@@ -14,7 +14,7 @@ import io.objectio.common.net.FreePorts;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.raft.RaftMemberConfig;
-import io.objectio.meta.raft.RaftTimeouts;
+import io.objectio.meta.raft.TestTimeouts;
 import io.objectio.meta.service.MetaServiceConfig;
 import io.objectio.meta.store.RocksMemory;
 import io.objectio.meta.store.RocksRowStore;
@@ -64,13 +64,11 @@ class MetaGroupTest {
         }
         ClusterId cluster = new ClusterId(7, 7);
         UUID group = new UUID(8, 8);
-        RaftTimeouts timeouts = new RaftTimeouts(Duration.ofMillis(500), Duration.ofMillis(1000));
         for (RaftMemberConfig.Peer peer : peers) {
             int port = Integer.parseInt(peer.address().substring(peer.address().indexOf(':') + 1));
             configs.add(new MetaConfig(peer, directory.resolve(peer.node().name()),
                     new RaftMemberConfig.Begin.AsGroup(peers, Optional.of(group)), Optional.of(cluster), Optional.empty(), "127.0.0.1",
-                    port,
-                    timeouts, Optional.empty(), MetaServiceConfig.DEFAULT.withFaultSwitches(true), 32L << 20, List.of()));
+                    port, TestTimeouts.PATIENT, Optional.empty(), MetaServiceConfig.DEFAULT.withFaultSwitches(true), 32L << 20, List.of()));
             nodes.add(fixture.start(configs.getLast()));
         }
         for (NodeFixture.Node node : nodes) {

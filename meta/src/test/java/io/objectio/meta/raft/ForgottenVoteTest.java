@@ -30,7 +30,7 @@ class ForgottenVoteTest {
 
     @Test
     void theElectionIsWaitedOut() throws Exception {
-        RaftMemberConfig config = Members.group(directory, 3).getFirst();
+        RaftMemberConfig config = Members.group(directory, 3, TestTimeouts.HASTY).getFirst();
         Members.start(config).close();
         asAfterACrash(config);
 

@@ -85,13 +85,14 @@ final class Members {
         return new Member(raft, opener, faults);
     }
 
-    static List<RaftMemberConfig> group(Path root, int count) throws IOException {
+    static List<RaftMemberConfig> group(Path root, int count) throws IOException { return group(root, count, TestTimeouts.PATIENT); }
+
+    static List<RaftMemberConfig> group(Path root, int count, RaftTimeouts timeouts) throws IOException {
         List<RaftMemberConfig.Peer> peers = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
             peers.add(peer("meta" + i));
         }
         UUID group = UUID.randomUUID();
-        RaftTimeouts timeouts = new RaftTimeouts(Duration.ofMillis(500), Duration.ofMillis(1000));
         return peers.stream().map(peer -> config(root, peer, new RaftMemberConfig.Begin.AsGroup(peers, Optional.of(group)), timeouts))
                 .toList();
     }

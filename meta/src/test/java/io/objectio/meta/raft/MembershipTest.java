@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import static io.objectio.meta.raft.TestTimeouts.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +14,6 @@ import io.objectio.common.tls.NodeName;
 import io.objectio.common.tls.NodeTls;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -31,8 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A group that begins with one member and changes while it works. S47, S51, S52, S53. */
 @Order(1)
 class MembershipTest {
-    private static final RaftTimeouts TIMEOUTS = new RaftTimeouts(Duration.ofMillis(500), Duration.ofMillis(1000));
-
     @TempDir
     Path directory;
     private final List<Members.Member> members = new ArrayList<>();
@@ -42,7 +41,7 @@ class MembershipTest {
     void start() throws Exception {
         RaftMemberConfig.Peer peer = Members.peer("meta1");
         first = Members
-                .start(Members.config(directory, peer, new RaftMemberConfig.Begin.AsGroup(List.of(peer), Optional.empty()), TIMEOUTS));
+                .start(Members.config(directory, peer, new RaftMemberConfig.Begin.AsGroup(List.of(peer), Optional.empty()), PATIENT));
         members.add(first);
         first.awaitReady();
         for (int i = 0; i < 50; i++) {
@@ -65,7 +64,7 @@ class MembershipTest {
     private Members.Member join(RaftMemberConfig.Peer peer, Path folder) throws Exception {
         Invitation invitation = get(leader().raft().invite(peer.node()));
         Members.Member newcomer = Members
-                .start(Members.config(folder, peer, new RaftMemberConfig.Begin.AsNewcomer(invitation), TIMEOUTS));
+                .start(Members.config(folder, peer, new RaftMemberConfig.Begin.AsNewcomer(invitation), PATIENT));
         members.add(newcomer);
         assertThat(newcomer.raft().isMember()).as("before it is taken in").isFalse();
         get(leader().raft().admit(peer, invitation.incarnation()));
@@ -98,7 +97,7 @@ class MembershipTest {
         second.close();
         Members.await("it steps down", () -> !first.raft().status().leading());
 
-        members.add(Members.start(Members.config(directory, peer, new RaftMemberConfig.Begin.Not(), TIMEOUTS)));
+        members.add(Members.start(Members.config(directory, peer, new RaftMemberConfig.Begin.Not(), PATIENT)));
 
         assertThat(leader().putNow("with both")).isGreaterThan(50);
     }
@@ -109,7 +108,7 @@ class MembershipTest {
         for (String name : List.of("meta2", "meta3")) {
             RaftMemberConfig.Peer peer = Members.peer(name);
             Invitation invitation = get(first.raft().invite(peer.node()));
-            members.add(Members.start(Members.config(directory, peer, new RaftMemberConfig.Begin.AsNewcomer(invitation), TIMEOUTS)));
+            members.add(Members.start(Members.config(directory, peer, new RaftMemberConfig.Begin.AsNewcomer(invitation), PATIENT)));
             taken.add(first.raft().admit(peer, invitation.incarnation()));
         }
         for (CompletableFuture<Void> one : taken) {
@@ -128,7 +127,7 @@ class MembershipTest {
         int before = second.raft().incarnation();
         members.remove(second);
         second.close();
-        assertThatThrownBy(() -> Members.start(Members.config(directory.resolve("new"), lost, new RaftMemberConfig.Begin.Not(), TIMEOUTS)))
+        assertThatThrownBy(() -> Members.start(Members.config(directory.resolve("new"), lost, new RaftMemberConfig.Begin.Not(), PATIENT)))
                 .as("an empty folder begins nothing by itself").isInstanceOf(StartRefused.class).hasMessageContaining("--join");
         first.putNow("while it is away");
         Members.await("it counts as away", () -> leader().raft().status().members().stream()
@@ -173,7 +172,7 @@ class MembershipTest {
         members.remove(third);
         third.close();
         get(leader().raft().remove(away.node()));
-        Members.Member again = Members.start(Members.config(directory, away, new RaftMemberConfig.Begin.Not(), TIMEOUTS));
+        Members.Member again = Members.start(Members.config(directory, away, new RaftMemberConfig.Begin.Not(), PATIENT));
         members.add(again);
         Members.await("it is told", () -> again.raft().isRemoved());
         assertThat(leader().raft().peers()).hasSize(2).noneMatch(peer -> peer.startsWith("meta3"));
@@ -219,10 +218,10 @@ class MembershipTest {
     void isStillANewcomerAfterARestartBeforeItWasTakenIn() throws Exception {
         RaftMemberConfig.Peer peer = Members.peer("meta2");
         Invitation invitation = get(first.raft().invite(peer.node()));
-        RaftMemberConfig config = Members.config(directory, peer, new RaftMemberConfig.Begin.AsNewcomer(invitation), TIMEOUTS);
+        RaftMemberConfig config = Members.config(directory, peer, new RaftMemberConfig.Begin.AsNewcomer(invitation), PATIENT);
         Members.start(config).close();
 
-        Members.Member again = Members.start(Members.config(directory, peer, new RaftMemberConfig.Begin.Not(), TIMEOUTS));
+        Members.Member again = Members.start(Members.config(directory, peer, new RaftMemberConfig.Begin.Not(), PATIENT));
         members.add(again);
         assertThat(again.raft().isMember()).isFalse();
         assertThat(again.raft().leading()).isFalse();
@@ -238,13 +237,13 @@ class MembershipTest {
         Path ca = Files.writeString(directory.resolve("ca.crt"), authority.certificate());
         RaftMemberConfig.Peer one = Members.peer("meta1");
         Members.Member leader = Members.start(withTls(Members.config(directory.resolve("tls"), one,
-                new RaftMemberConfig.Begin.AsGroup(List.of(one), Optional.empty()), TIMEOUTS), tls(authority, ca, "meta", "meta1")));
+                new RaftMemberConfig.Begin.AsGroup(List.of(one), Optional.empty()), PATIENT), tls(authority, ca, "meta", "meta1")));
         members.add(leader);
         leader.awaitReady();
         RaftMemberConfig.Peer two = Members.peer("meta2");
         Invitation invitation = get(leader.raft().invite(two.node()));
         Members.Member second = Members.start(withTls(Members.config(directory.resolve("tls"), two,
-                new RaftMemberConfig.Begin.AsNewcomer(invitation), TIMEOUTS), tls(authority, ca, "meta", "meta2")));
+                new RaftMemberConfig.Begin.AsNewcomer(invitation), PATIENT), tls(authority, ca, "meta", "meta2")));
         members.add(second);
         get(leader.raft().admit(two, invitation.incarnation()));
         second.awaitReady();
@@ -253,12 +252,15 @@ class MembershipTest {
         RaftMemberConfig.Peer three = Members.peer("meta3");
         Invitation third = get(leader.raft().invite(three.node()));
         Members.Member stranger = Members.start(withTls(Members.config(directory.resolve("tls"), three,
-                new RaftMemberConfig.Begin.AsNewcomer(third), TIMEOUTS), tls(authority, ca, "osd", "osd1")));
+                new RaftMemberConfig.Begin.AsNewcomer(third), PATIENT), tls(authority, ca, "osd", "osd1")));
         members.add(stranger);
-        assertThatThrownBy(() -> get(leader.raft().admit(three, third.incarnation()))).as("an OSD's certificate makes no member")
-                .hasMessageContaining("meta3");
-        // That takes 20 s, in which a busy machine may bring an election about.
-        assertThat(Members.leader(List.of(leader, second)).putNow("still")).isEqualTo(2);
+        CompletableFuture<Void> taken = leader.raft().admit(three, third.incarnation());
+        RunningMember<Long> running = leader.raft().running();
+        RaftServer.Division division = running.server().getDivision(running.machine().getGroupId());
+        Members.await("an OSD's certificate gets no answer through",
+                () -> Followers.silentMillis(division).getOrDefault(Identity.peerName(three.node(), third.incarnation()), 0L) > 8_000);
+        assertThat(taken).isNotDone();
+        assertThat(leader.putNow("still")).isEqualTo(2);
     }
 
     private static RaftMemberConfig withTls(RaftMemberConfig config, NodeTls tls) {

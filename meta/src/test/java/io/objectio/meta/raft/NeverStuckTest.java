@@ -52,7 +52,7 @@ class NeverStuckTest {
     @Test
     @Timeout(3600)
     void aMajorityGoesOnByItself() throws Exception {
-        for (RaftMemberConfig config : Members.group(directory, 3)) {
+        for (RaftMemberConfig config : Members.group(directory, 3, TestTimeouts.HASTY)) {
             running.put(config, Members.start(config));
         }
         Members.firstLeader(List.copyOf(running.values()));

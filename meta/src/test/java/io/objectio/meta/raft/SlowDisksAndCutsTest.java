@@ -46,7 +46,7 @@ class SlowDisksAndCutsTest {
     @Test
     @Timeout(1200)
     void allMembersEndWithAllThatWasAcknowledgedInOneOrder(@TempDir Path directory) throws Exception {
-        List<RaftMemberConfig> configs = Members.group(directory, 3);
+        List<RaftMemberConfig> configs = Members.group(directory, 3, TestTimeouts.HASTY);
         for (RaftMemberConfig config : configs) {
             members.add(Members.start(config));
         }

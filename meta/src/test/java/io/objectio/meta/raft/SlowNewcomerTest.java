@@ -33,7 +33,7 @@ class SlowNewcomerTest {
 
     private final List<Members.Member> members = new ArrayList<>();
     private final CompletableFuture<Void> diskGoesOn = new CompletableFuture<>();
-    private RaftTimeouts timeouts = new RaftTimeouts(Duration.ofMillis(500), Duration.ofMillis(1000));
+    private RaftTimeouts timeouts = TestTimeouts.PATIENT;
 
     @AfterEach
     void close() throws IOException {
@@ -59,7 +59,7 @@ class SlowNewcomerTest {
 
     private static void admitOneThatIsGone(Members.Member leader) throws IOException {
         var _ = leader.raft().admit(Members.peer("meta9"), 1);
-        Members.await("it is shown", () -> leader.raft().status().syncing().equals(List.of("meta9")));
+        Members.await("it is called", () -> leader.raft().running().membership().newcomer().isPresent());
     }
 
     @Test
@@ -78,6 +78,7 @@ class SlowNewcomerTest {
         Members.Member newcomer = start(peer, new RaftMemberConfig.Begin.AsNewcomer(invitation));
         newcomer.state().beforeClose = diskGoesOn::join;
         CompletableFuture<Void> taken = leader.raft().admit(peer, invitation.incarnation());
+        Members.await("it is shown", () -> leader.raft().status().syncing().equals(List.of("meta2")));
         Members.await("the snapshot arrives", newcomer.raft()::installs);
 
         nanos.set(Duration.ofHours(2).toNanos());
@@ -189,8 +190,10 @@ class SlowNewcomerTest {
         Members.leader(rest);
 
         leaving.close();
+        // A new leader counts the silence of the first from one timeout on.
+        long timeoutAndMore = 2 * TestTimeouts.PATIENT.max().toMillis() + 1_000;
         Members.await("it has been silent for long", () -> rest.stream().flatMap(member -> member.raft().status().members().stream())
-                .anyMatch(member -> member.silentMillis() > 3_000));
+                .anyMatch(member -> member.silentMillis() > timeoutAndMore));
 
         Members.await("two of three take a write", () -> Members.leader(rest).put("after").handle((_, failure) -> failure == null).join());
     }

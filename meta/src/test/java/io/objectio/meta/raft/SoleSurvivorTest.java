@@ -1,5 +1,6 @@
 package io.objectio.meta.raft;
 
+import static io.objectio.meta.raft.TestTimeouts.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** All members are lost but what one folder has, as a crash left it: S49, S50, S51, S52, S76. */
 class SoleSurvivorTest {
-    private static final RaftTimeouts TIMEOUTS = new RaftTimeouts(Duration.ofMillis(500), Duration.ofMillis(1000));
     private static final int COMMANDS = 60;
     private static final String ANEW = "began anew";
 
@@ -97,7 +96,7 @@ class SoleSurvivorTest {
     }
 
     private Members.Member start(int index, Begin begin) throws Exception {
-        Members.Member member = Members.start(Members.config(directory, peers.get(index), begin, TIMEOUTS));
+        Members.Member member = Members.start(Members.config(directory, peers.get(index), begin, PATIENT));
         members.add(member);
         return member;
     }
@@ -216,14 +215,14 @@ class SoleSurvivorTest {
     void mendsALoneMember() throws Exception {
         Path folder = directory.resolve("meta1");
         RaftMemberConfig.Peer peer = Members.peer("meta1");
-        Members.Member alone = Members.start(Members.config(directory, peer, new Begin.AsGroup(List.of(peer), Optional.empty()), TIMEOUTS));
+        Members.Member alone = Members.start(Members.config(directory, peer, new Begin.AsGroup(List.of(peer), Optional.empty()), PATIENT));
         alone.awaitReady();
         alone.putNow("one");
         alone.close();
         Files.delete(Folders.current(folder).resolve("raft-meta"));
-        assertThatThrownBy(() -> Members.start(Members.config(directory, peer, new Begin.Not(), TIMEOUTS)))
+        assertThatThrownBy(() -> Members.start(Members.config(directory, peer, new Begin.Not(), PATIENT)))
                 .isInstanceOf(StartRefused.class).hasMessageContaining("--bootstrap-single");
-        Members.Member mended = Members.start(Members.config(directory, peer, new Begin.AsSurvivor(false), TIMEOUTS));
+        Members.Member mended = Members.start(Members.config(directory, peer, new Begin.AsSurvivor(false), PATIENT));
         members.add(mended);
         mended.awaitReady();
         assertThat(mended.state().commands()).containsExactly("one", ANEW);
