@@ -146,11 +146,12 @@ class MetaServiceTest {
 
     @Test
     void aSessionEndsWhenItsLeaseRunsOutAndNotBefore() throws Exception {
-        try (NodeFixture.Node node = fixture.startAlone(directory, MetaServiceConfig.DEFAULT.withLease(Duration.ofMillis(1500)))) {
+        try (NodeFixture.Node node = fixture.startAlone(directory, MetaServiceConfig.DEFAULT.withLease(Duration.ofMinutes(1)))) {
             SessionId kept = fixture.openSession(node.address());
             SessionId left = fixture.openSession(node.address());
             BucketId bucket = fixture.createBucket(node.address(), left, 1, "photos");
             await("the one that is not renewed ends", () -> {
+                fixture.nanosAhead.addAndGet(Duration.ofSeconds(1).toNanos());
                 assertThat(fixture.ask(node.address(), new MetaRequest.RenewSession(kept))).isInstanceOf(MetaResponse.SessionAlive.class);
                 MutationAnswer answer = fixture.submit(node.address(), left, 2, NodeFixture.emptyObject(bucket, "k", left, 1));
                 return answer instanceof MutationAnswer.Refused(var error, var _) && error == MetaError.SESSION_ENDED;
