@@ -61,7 +61,7 @@ final class Standalone implements DaemonProcess.Service {
     private static final Logger log = LoggerFactory.getLogger(Standalone.class);
     private static final NodeId GATEWAY = new NodeId("gateway1");
     private static final NodeId REPAIR = new NodeId("repair1");
-    private static final Duration READY_WITHIN = Duration.ofSeconds(60);
+    static final Duration READY_WITHIN = Duration.ofSeconds(60);
     private static final int MAX_PENDING = 65_536;
     private static final int MAX_CONCURRENT = 16_384;
 

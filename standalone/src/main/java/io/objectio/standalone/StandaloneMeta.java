@@ -11,17 +11,16 @@ import io.objectio.common.lifecycle.StartRefused;
 import io.objectio.common.metrics.MetricsRegistry;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Scheduler;
+import io.objectio.common.time.Ticker;
 import io.objectio.meta.MetaConfig;
 import io.objectio.meta.MetaNode;
 import io.objectio.meta.raft.RaftTimeouts;
 import io.objectio.meta.service.MetaServiceConfig;
-import io.objectio.meta.service.NewAccounts;
 import io.objectio.meta.service.RemovalConfig;
 import io.objectio.meta.store.RocksMemory;
 import io.objectio.protocol.client.MetaChannel;
 import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.MetaRequest;
-import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.node.ProcessNotices;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcPeer;
@@ -43,9 +42,7 @@ import org.slf4j.LoggerFactory;
 /** The metadata of standalone mode: its members, served inside the process to gateway and OSDs, and on loopback to the CLI. */
 final class StandaloneMeta implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StandaloneMeta.class);
-    static final String ADMINISTRATOR = "admin";
     private static final NodeId NODE = new NodeId("meta1");
-    private static final Duration CALL = Duration.ofSeconds(30);
     private static final int SECRET_BYTES = 32;
     /** Members on disks see each other's silence only where a disk or the whole process stands still: they are in no hurry. */
     private static final RaftTimeouts TIMEOUTS = new RaftTimeouts(Duration.ofMillis(500), Duration.ofSeconds(1));
@@ -54,6 +51,7 @@ final class StandaloneMeta implements AutoCloseable {
     private final Roster roster;
     private final Rpc rpc;
     private final Scheduler scheduler;
+    private final Ticker ticker;
     private final RandomSource random;
     private final MetadataMembers members;
     private final Optional<MetadataCopies> copies;
@@ -63,9 +61,10 @@ final class StandaloneMeta implements AutoCloseable {
         this.config = config;
         this.roster = roster;
         this.scheduler = around.scheduler();
+        this.ticker = around.ticker();
         this.random = around.random();
         this.rpc = resources.add("rpc of the metadata", around.rpc(NODE));
-        Account administrator = administrator();
+        Account administrator = Administrator.forFirstStart(config, random);
         MetaServiceConfig service = MetaServiceConfig.DEFAULT.withRemoval(removal(config.tuning().gc().window()))
                 .withRepairAfter(config.tuning().meta().repairAfter());
         int count = Math.max(1, roster.store().members().size());
@@ -154,19 +153,10 @@ final class StandaloneMeta implements AutoCloseable {
 
     /** The administrator's keys as the state has them: what an earlier start made holds. */
     Credentials credentials(HostPort listen) throws StartRefused, InterruptedException {
-        try {
-            MetaResponse.AccountsAre accounts = new MetaChannel(rpc, addresses()).ask(new MetaRequest.GetAccounts(0, 0),
-                    MetaResponse.AccountsAre.class, CALL).get();
-            Account account = accounts.accounts().stream().filter(one -> one.name().equals(ADMINISTRATOR)).findFirst()
-                    .orElseThrow(() -> new StartRefused(ExitCode.FAILED, "the metadata has no account '" + ADMINISTRATOR + "'"));
-            String host = listen.host().equals("0.0.0.0") || listen.host().equals("::") ? "127.0.0.1" : listen.host();
-            return new Credentials(config.tls().scheme() + "://" + new HostPort(host, listen.port()), account.accessKey(),
-                    account.secretKey(),
-                    "127.0.0.1:" + config.metaPort(), roster.cluster().toString(),
-                    config.tls().caFile(config.tlsDirectory()));
-        } catch (java.util.concurrent.ExecutionException e) {
-            throw new StartRefused(ExitCode.FAILED, "the metadata service did not tell the administrator's account: " + e.getCause(), e);
-        }
+        Account account = Administrator.find(new MetaChannel(rpc, addresses()), scheduler, ticker);
+        String host = listen.host().equals("0.0.0.0") || listen.host().equals("::") ? "127.0.0.1" : listen.host();
+        return new Credentials(config.tls().scheme() + "://" + new HostPort(host, listen.port()), account.accessKey(), account.secretKey(),
+                "127.0.0.1:" + config.metaPort(), roster.cluster().toString(), config.tls().caFile(config.tlsDirectory()));
     }
 
     @Override
@@ -174,10 +164,4 @@ final class StandaloneMeta implements AutoCloseable {
 
     @Override
     public String toString() { return "the metadata service"; }
-
-    private Account administrator() {
-        return config.root()
-                .map(keys -> NewAccounts.withKeys(ADMINISTRATOR, Account.Policy.ADMIN, keys.accessKey(), keys.secretKey(), random))
-                .orElseGet(() -> NewAccounts.random(ADMINISTRATOR, Account.Policy.ADMIN, random));
-    }
 }
