@@ -2,6 +2,7 @@ package io.objectio.cli.command;
 
 import io.objectio.cli.output.ErrorCode;
 import io.objectio.common.config.Durations;
+import io.objectio.common.time.Ticker;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
@@ -12,18 +13,29 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 
-/** Asks the metadata service: the given nodes in order, the next one only when the one before certainly did nothing. */
+/**
+ * Asks the metadata service: the given nodes in order, the next one only when the one before certainly did nothing. Where all did nothing for want of a
+ * leader, it begins again for as long as an election may take.
+ */
 final class MetaLink {
+    private static final Duration ELECTION = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(250);
+
     private final Rpc rpc;
     private final List<String> addresses;
     private final Duration timeout;
+    private final Ticker ticker;
+    private final Predicate<Duration> pause;
     /** Where the next question begins: behind a node that has left one unanswered. */
     private int first;
 
-    MetaLink(Rpc rpc, List<String> addresses, Duration timeout) {
+    /** pause: waits so long; false where it is not to be asked again. */
+    MetaLink(Rpc rpc, List<String> addresses, Duration timeout, Ticker ticker, Predicate<Duration> pause) {
         this.rpc = rpc;
         this.addresses = List.copyOf(addresses);
         this.timeout = timeout;
+        this.ticker = ticker;
+        this.pause = pause;
     }
 
     /** The answer, which must be of that type. */
@@ -33,6 +45,10 @@ final class MetaLink {
 
     /** The first answer that is good enough; without one, the first of all. */
     <A extends Message> A ask(Message request, Class<A> type, Predicate<A> enough) throws CliFailure {
+        return round(request, type, enough, ticker.nanos() + Math.min(ELECTION.toNanos(), timeout.toNanos()));
+    }
+
+    private <A extends Message> A round(Message request, Class<A> type, Predicate<A> enough, long electedBy) throws CliFailure {
         CliFailure last = new CliFailure(ErrorCode.NO_CREDENTIALS, "no address of a metadata node is known");
         Optional<A> poor = Optional.empty();
         Optional<CliFailure> refusal = Optional.empty();
@@ -73,6 +89,9 @@ final class MetaLink {
             return poor.get();
         }
         boolean admitted = last.code() == ErrorCode.NOT_LEADER || last.code() == ErrorCode.NO_QUORUM;
+        if (admitted && ticker.nanos() - electedBy < 0 && pause.test(BETWEEN_ROUNDS)) {
+            return round(request, type, enough, electedBy);
+        }
         throw admitted ? last : refusal.orElse(last);
     }
 

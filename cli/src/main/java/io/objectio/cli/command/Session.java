@@ -49,7 +49,7 @@ final class Session {
         Credentials credentials = credentials();
         Duration patience = options.timeout.compareTo(least) < 0 ? least : options.timeout;
         try (Rpc rpc = around.connector().connect(credentials)) {
-            return question.ask(new MetaLink(rpc, List.of(credentials.meta().split(",", -1)), patience));
+            return question.ask(new MetaLink(rpc, List.of(credentials.meta().split(",", -1)), patience, around.ticker(), this::paused));
         }
     }
 
@@ -74,16 +74,16 @@ final class Session {
                     around.err().flush();
                 }
                 said = true;
-                if (!paused()) {
+                if (!paused(ASK_AGAIN)) {
                     throw failure;
                 }
             }
         }
     }
 
-    private boolean paused() {
+    private boolean paused(Duration duration) {
         try {
-            return around.pause().forDuration(ASK_AGAIN);
+            return around.pause().forDuration(duration);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -96,7 +96,7 @@ final class Session {
         Map<String, Optional<A>> answers = new LinkedHashMap<>();
         try (Rpc rpc = around.connector().connect(credentials)) {
             for (String address : credentials.meta().split(",", -1)) {
-                answers.put(address, one(new MetaLink(rpc, List.of(address), options.timeout), request, type));
+                answers.put(address, one(new MetaLink(rpc, List.of(address), options.timeout, around.ticker(), _ -> false), request, type));
             }
         }
         return answers;

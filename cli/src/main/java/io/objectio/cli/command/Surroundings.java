@@ -20,9 +20,9 @@ public record Surroundings(PrintWriter out, PrintWriter err, Map<String, String>
         Connector connector, Clock clock, Ticker ticker, RandomSource random, Pause pause, Keyboard keyboard) {
     public Surroundings { environment = Map.copyOf(environment); }
 
-    /** Waits between two rounds of --watch. */
+    /** Waits between two rounds of --watch, or of asking. */
     public interface Pause {
-        /** Waits that long; false ends the watching. */
+        /** Waits that long; false ends the rounds. */
         boolean forDuration(Duration duration) throws InterruptedException;
     }
 

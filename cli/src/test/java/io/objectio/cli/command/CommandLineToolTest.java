@@ -70,6 +70,34 @@ class CommandLineToolTest {
     }
 
     @Test
+    @DisplayName("an election is waited out in silence, a group without a majority for five seconds, or for --timeout")
+    void waitsOutAnElection() {
+        MetaResponse.Failed noLeader = new MetaResponse.Failed(MetaError.NO_QUORUM, "no leader");
+        console.rounds = 1000;
+        console.store.broken("a:1", RpcException.Code.UNREACHABLE).answer(new AdminRequest.ListOsds(), noLeader,
+                new MetaResponse.Failed(MetaError.NOT_LEADER, "the leader is a"), ONE_OSD);
+        assertThat(console.run("--meta", "a:1,b:1", "osd", "list")).isZero();
+        assertThat(console.err).isEmpty();
+
+        console.store.answer(new AdminRequest.ListOsds(), noLeader);
+        console.pauses.clear();
+        assertThat(console.ask("osd", "list")).isEqualTo(3);
+        assertThat(console.paused()).hasSeconds(5);
+        console.pauses.clear();
+        assertThat(console.ask("osd", "list", "--timeout", "1s")).isEqualTo(3);
+        assertThat(console.paused()).hasSeconds(1);
+    }
+
+    @Test
+    void sendsNothingAgainThatANodeMayHaveDone() {
+        console.rounds = 1000;
+        console.store.answer(new AdminRequest.ListOsds(), new MetaResponse.Failed(MetaError.NO_QUORUM, "no leader"))
+                .broken("b:1", RpcException.Code.CONNECTION_LOST);
+        assertThat(console.run("--meta", "a:1,b:1", "osd", "list")).isNotZero();
+        assertThat(console.store.asked).containsExactly("a:1", "b:1");
+    }
+
+    @Test
     void aNodeThatKnowsNoAccountYetHidesNoOther() {
         console.store.answer(new AdminRequest.ListOsds(), ONE_OSD).broken("a:1", RpcException.Code.REFUSED);
         assertThat(console.run("--meta", "a:1,b:1", "osd", "list")).isZero();
@@ -160,10 +188,10 @@ class CommandLineToolTest {
     @Test
     @DisplayName("--watch goes on over what passes by itself, and ends with what does not")
     void watchOutlivesARestart() {
-        console.store.answer(new AdminRequest.ListOsds(), new MetaResponse.Failed(MetaError.NO_QUORUM, "no leader"), ONE_OSD);
+        console.store.answer(new AdminRequest.ListOsds(), new MetaResponse.Failed(MetaError.INDETERMINATE, "it stops"), ONE_OSD);
         console.rounds = 2;
         assertThat(console.ask("osd", "list", "--watch")).isZero();
-        assertThat(console.err).isEqualTo("objectio-cli: no leader  [OIO-3001]\n");
+        assertThat(console.err).isEqualTo("objectio-cli: it stops  [OIO-3003]\n");
         assertThat(console.out).contains("osd1");
 
         console.pauses.clear();

@@ -34,7 +34,7 @@ final class Console {
             pipe.close();
         }
         Surroundings around = new Surroundings(pipe, new PrintWriter(errText), environment, terminal, directory, store,
-                () -> Instant.EPOCH, () -> pauses.stream().mapToLong(Duration::toNanos).sum(), RandomSource.seeded(1), duration -> {
+                () -> Instant.EPOCH, () -> paused().toNanos(), RandomSource.seeded(1), duration -> {
                     pauses.add(duration);
                     return pauses.size() < rounds;
                 }, () -> typed.isEmpty() ? Optional.empty() : Optional.of(typed.removeFirst()));
@@ -43,6 +43,8 @@ final class Console {
         err = errText.toString();
         return exit;
     }
+
+    Duration paused() { return pauses.stream().reduce(Duration.ZERO, Duration::plus); }
 
     /** Runs against the node m:1. */
     int ask(String... words) {

@@ -74,7 +74,7 @@ class RetiringCommandsTest {
         console.store.answer(new AdminRequest.DrainDisks(OSD, Optional.of("d7"), true), plan("", false))
                 .answer(new AdminRequest.DrainDisks(OSD, Optional.of("d7"), false), plan("", true))
                 .answer(new AdminRequest.GetDrains(), drains(12_000),
-                        new MetaResponse.Failed(MetaError.NO_QUORUM, "no leader"), drains(3_000), drains(0));
+                        new MetaResponse.Failed(MetaError.INDETERMINATE, "it stops"), drains(3_000), drains(0));
         console.rounds = 10;
         assertThat(console.ask("osd", "drain", "osd4", "d7", "--yes", "--wait")).isZero();
         assertThat(console.pauses).containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(1));

@@ -7,6 +7,7 @@ import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.RpcException;
+import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -43,19 +44,19 @@ class VerifyFullTest {
     @Test
     @DisplayName("a restart of the store in the middle costs no sums; one that is not there at the beginning is not waited for")
     void goesOnOverARestart() {
-        MetaResponse.Failed away = new MetaResponse.Failed(MetaError.NO_QUORUM, "this metadata node is stopping");
+        MetaResponse.Failed away = new MetaResponse.Failed(MetaError.INDETERMINATE, "this metadata node is stopping");
         console.store.answer(new AdminRequest.VerifyFull(""), page("a", false, 1, 0, 0)).answer(new AdminRequest.VerifyFull("a"), away,
                 new MetaResponse.Failed(MetaError.INDETERMINATE, "the leader changed"), page("", true, 19, 0, 0));
         console.rounds = 5;
 
         assertThat(console.ask("verify", "--full")).isZero();
         assertThat(console.out).contains("Blobs:       20 checked");
-        assertThat(console.err).startsWith("objectio-cli: this metadata node is stopping  [OIO-3001]; asking again for 5m\n");
+        assertThat(console.err).startsWith("objectio-cli: this metadata node is stopping  [OIO-3003]; asking again for 5m\n");
         assertThat(console.pauses).hasSize(2);
 
         console.store.answer(new AdminRequest.VerifyFull("a"), new MetaResponse.Failed(MetaError.NOT_AUTHORISED, "no"));
         assertThat(console.ask("verify", "--full")).as("does not pass by itself").isEqualTo(5);
-        console.store.answer(new AdminRequest.VerifyFull(""), away);
+        console.store.broken("m:1", RpcException.Code.UNREACHABLE);
         assertThat(console.ask("verify", "--full")).isEqualTo(3);
         assertThat(console.pauses).hasSize(2);
     }
@@ -69,7 +70,7 @@ class VerifyFullTest {
         assertThat(console.err).contains(
                 "no leader; until then 7 blobs checked: 1 with too few intact shards; shards: 3 corrupt, 0 missing",
                 "the first problem: shard 3 of blob x is corrupt");
-        assertThat(console.pauses.stream().reduce(Duration.ZERO, Duration::plus)).isEqualTo(Duration.ofMinutes(5));
+        assertThat(console.paused()).isBetween(Duration.ofMinutes(5), Duration.ofMinutes(5).plusSeconds(7));
     }
 
     @Test
