@@ -90,6 +90,7 @@ final class DiskScrub {
     private synchronized void start() {
         if (loaded && !closed && !state.wanted()) {
             state = state.started(around.clock().now());
+            note = "";
             log.info("scrub before=idle after=running disk={} shards={}", store.identity().disk(), state.shards());
             runIfWanted();
         }

@@ -8,6 +8,7 @@ import io.objectio.osd.segment.LogStretch;
 import io.objectio.osd.store.DiskStore;
 import io.objectio.osd.store.ShardEntry;
 import io.objectio.osd.store.ShardVerification;
+import io.objectio.protocol.client.MetaChannel;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -145,7 +146,8 @@ final class ScrubPass {
                 compared = ComparedPage.of(store, around.findings(), after, page);
                 doubt(compared.different());
             } catch (ExecutionException e) {
-                scrub.standsStill("its inventory cannot be compared with the metadata: " + e.getCause());
+                scrub.standsStill("its inventory cannot be compared with the metadata: "
+                        + (e.getCause() instanceof MetaChannel.NoAnswer silence ? silence.getMessage() : e.getCause()));
                 around.scheduler().pause(META_PATIENCE);
                 return false;
             }

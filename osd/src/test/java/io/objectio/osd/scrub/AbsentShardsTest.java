@@ -64,4 +64,16 @@ class AbsentShardsTest extends ScrubFixture {
         metaIsAway = false;
         assertThat(awaitEnd(scrubs, store).damaged()).isEqualTo(1);
     }
+
+    @Test
+    void aStartDoesNotTellWhatAStoppedPassWaitedFor() throws Exception {
+        metaIsAway = true;
+        start();
+        await().until(() -> order(scrubs, store, ScrubOrder.STATUS).note().contains("no leader"));
+        time.gateAfter(0);
+        time.awaitGate();
+        order(scrubs, store, ScrubOrder.STOP);
+
+        assertThat(order(scrubs, store, ScrubOrder.START).note()).isEmpty();
+    }
 }
