@@ -171,9 +171,11 @@ final class MoveRun implements TaskRun {
         MutationAnswer answer = tools.meta().submit(new Mutation.SlotAdvanced(group.id(), index, group.epoch(), slot.current(),
                 target.get().incarnation(), slot.settled(), to, placed, page.losses()));
         if (answer instanceof MutationAnswer.Refused(var error, var message)) {
-            cause = error + ": " + message;
             log.debug("advance refused pg={} slot={} error={} message={}", group.id(), index, error, message);
-            return false;
+            // Who had the lease before tells what it has done, too: the slot got further, and nothing has to be waited for.
+            boolean overtaken = !tools.meta().list(task.pg(), Optional.empty(), -1, 1).group().slots().get(index).equals(slot);
+            cause = overtaken ? cause : error + ": " + message;
+            return overtaken;
         }
         placed.forEach(blob -> told.add(new ShardId(group.id(), blob, index)));
         return true;

@@ -188,7 +188,7 @@ final class Rebuilding {
             if (pass.isEmpty()) {
                 recalled |= gate.recalled(call);
                 String why = recalled
-                        ? "repair was paused or limited, or a disk fell ill"
+                        ? "repair was paused or limited, a disk fell ill, or the lease has lapsed"
                         : gate.banned(batch.disk()).orElse("the disk failed a moment ago");
                 all(batch, new Outcome.NotNow(why), made);
                 // Else the task that has earned the ban would be the only one to look for a detour, and its blobs may be past repair.

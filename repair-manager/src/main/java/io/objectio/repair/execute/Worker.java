@@ -47,6 +47,8 @@ public final class Worker implements AutoCloseable {
     private volatile boolean inTouch;
     /** As of the last report. */
     private Optional<ClusterMap> known = Optional.empty();
+    /** Leases that the leader did not know at the last report. */
+    private List<Long> lapsed = List.of();
 
     /** run: a number that no start of this node had before. meta and rpc stay the caller's. */
     public Worker(RepairConfig config, NodeId node, long run, MetaDoor meta, Rpc rpc, Ticker ticker) {
@@ -116,10 +118,11 @@ public final class Worker implements AutoCloseable {
     }
 
     void report() throws OutOfReachException, InterruptedException {
-        // Before the ended ones: what ends in between is told as both, and never as neither.
-        List<Long> holding = List.copyOf(held.keySet());
+        List<Long> holding;
         List<RepairReport.Ended> telling;
+        // A task is told as held or as ended: as neither it would be taken back, as both it would be called unknown.
         synchronized (endedLock) {
+            holding = List.copyOf(held.keySet());
             telling = List.copyOf(ended);
         }
         int want = Math.max(0, tools.config().tasks() - held.size());
@@ -130,6 +133,7 @@ public final class Worker implements AutoCloseable {
             ended.removeAll(telling);
         }
         tools.gate().limits(leased.limits().paused(), leased.limits().bytesPerSecond());
+        recallIfLapsed(leased.unknown());
         see(tools.meta().map(leased.mapEpoch()));
         for (RepairTask task : leased.tasks()) {
             held.put(task.lease(), task);
@@ -141,6 +145,14 @@ public final class Worker implements AutoCloseable {
                 throw noThread;
             }
         }
+    }
+
+    /** After an election or a silence others get the same work. Leases lapse all together; once for each, or a call that hangs would end new tasks too. */
+    private void recallIfLapsed(List<Long> unknown) {
+        if (!lapsed.containsAll(unknown)) {
+            tools.gate().recall();
+        }
+        lapsed = unknown;
     }
 
     /** Tasks that were planned with a disk that has fallen ill since would go on asking it, and keep what is more urgent now waiting. */
@@ -169,12 +181,13 @@ public final class Worker implements AutoCloseable {
             result = TaskRun.Result.waits("a fault of the repair manager, its log has it: " + e);
         } finally {
             // What the stop has ended is no failed try: the leader takes back whole what is not named.
-            if (result.progress() || tools.meta().open()) {
-                synchronized (endedLock) {
+            boolean tell = result.progress() || tools.meta().open();
+            synchronized (endedLock) {
+                held.remove(task.lease());
+                if (tell) {
                     ended.add(new RepairReport.Ended(task.lease(), result.progress(), result.cause(), result.shards()));
                 }
             }
-            held.remove(task.lease());
             changed.release();
         }
     }

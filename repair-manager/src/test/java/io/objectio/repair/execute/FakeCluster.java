@@ -232,6 +232,7 @@ final class FakeCluster implements Rpc {
             }
         });
         leases.retainAll(request.held());
+        List<Long> unknown = request.held().stream().filter(lease -> !leases.contains(lease)).toList();
         left = request.want() == MetaRequest.LeaseRepair.LEAVING && leases.isEmpty();
         List<RepairTask> tasks = new ArrayList<>();
         if (leases.isEmpty() && request.want() > 0) {
@@ -245,10 +246,10 @@ final class FakeCluster implements Rpc {
             }
             tasks.forEach(task -> leases.add(task.lease()));
         }
-        return new MetaResponse.RepairLeased(mapEpoch, tasks, List.of(), new MetaResponse.RepairLimits(false, throttle));
+        return new MetaResponse.RepairLeased(mapEpoch, tasks, unknown, new MetaResponse.RepairLimits(false, throttle));
     }
 
-    /** The worker died: its leases run out. */
+    /** The worker was silent, or another member leads. */
     synchronized void forgetLeases() { leases.clear(); }
 
     synchronized boolean idle() { return leases.isEmpty(); }

@@ -10,6 +10,7 @@ import io.objectio.common.id.DiskId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.time.Ticker;
 import io.objectio.protocol.meta.MetaRequest;
+import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.RebuildBlob;
 import io.objectio.protocol.rpc.Message;
@@ -17,6 +18,7 @@ import io.objectio.protocol.rpc.Rpc;
 import io.objectio.repair.budget.RepairConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 /** A slot moves from disk 3 to disk 7 of osd4, one call at a time, and the test answers the calls. */
 @Timeout(20)
 class FaultDuringATaskTest {
-    private static final RepairConfig CONFIG = new RepairConfig(1, 1, 1, 16, new ByteSize(1 << 20), new ByteRate(0), new ByteRate(0),
+    private static final RepairConfig CONFIG = new RepairConfig(2, 1, 1, 16, new ByteSize(1 << 20), new ByteRate(0), new ByteRate(0),
             Duration.ofHours(1), Duration.ofMillis(2));
 
     private record Call(String address, OsdRequest.RebuildShards request, CompletableFuture<Message> answer) {
@@ -118,6 +120,24 @@ class FaultDuringATaskTest {
         Call second = calls.take();
         assertThat(second.sources()).endsWith(disk(1));
         assertThat(second.request().blobs().getFirst().blob()).isEqualTo(FakeCluster.blob(17));
+    }
+
+    @Test
+    @DisplayName("R24: a task whose lease has lapsed makes no further call, and who has the work now neither ends nor waits for that")
+    void aLapsedTaskMakesWay() throws Exception {
+        Call first = calls.take();
+
+        cluster.forgetLeases();
+        reports.drainPermits();
+        reports.acquire(10);
+        answer(first);
+        while (!cluster.moved() || !cluster.idle()) {
+            reports.acquire();
+            Optional.ofNullable(calls.poll()).ifPresent(this::answer);
+        }
+
+        assertThat(cluster.advanceSizes).as("the one call of the lapsed task, then the rest").containsExactly(16, 48);
+        assertThat(cluster.ended).isNotEmpty().allMatch(RepairReport.Ended::progress);
     }
 
     @Test
