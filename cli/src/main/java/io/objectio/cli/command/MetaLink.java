@@ -72,11 +72,11 @@ final class MetaLink {
                     refusal = Optional.of(failure(address, failure));
                     continue;
                 }
-                last = last.code() == ErrorCode.NO_QUORUM ? last : failure(address, failure);
                 if (failure.code() != RpcException.Code.UNREACHABLE) {
                     first = (number + 1) % addresses.size();
-                    throw last;
+                    throw failure(address, failure);
                 }
+                last = last.code() == ErrorCode.NO_QUORUM ? last : failure(address, failure);
             } catch (CliFailure failure) {
                 // Who lost its group says so, and did nothing; another one may have a leader.
                 if (failure.code() != ErrorCode.NOT_LEADER && failure.code() != ErrorCode.NO_QUORUM) {

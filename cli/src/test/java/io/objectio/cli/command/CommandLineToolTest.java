@@ -95,6 +95,7 @@ class CommandLineToolTest {
                 .broken("b:1", RpcException.Code.CONNECTION_LOST);
         assertThat(console.run("--meta", "a:1,b:1", "osd", "list")).isNotZero();
         assertThat(console.store.asked).containsExactly("a:1", "b:1");
+        assertThat(console.err).contains("[OIO-1004]", "it may have been carried out");
     }
 
     @Test
