@@ -40,22 +40,23 @@ final class DiskProblems {
                     (disk.state() == DiskState.AWAY ? "mount it again" : "leave it in, repair reads what it still gives")
                             + "; keep it while objects have too few shards, as it may have one that they need"));
         }
+        // A path that two disks have names neither.
+        boolean shared = status.disks().stream().filter(one -> one.osd().equals(disk.osd()) && one.path().equals(disk.path())).count() > 1;
+        String name = disk.osd() + " " + (shared ? disk.id() : disk.path());
         return switch (disk.state()) {
             case HEALTHY, DRAINING -> Optional.empty();
             case SUSPECT -> Optional.of(new Problem(false, which + ": it is used and watched.", disk.errorText().equals(DiskReport.SLOW)
-                    ? "objectio-cli osd disk-status -o wide has its times; if it lasts, replace it: objectio-cli osd disk-fail "
-                            + disk.osd() + " "
-                            + disk.path()
+                    ? "objectio-cli osd disk-status -o wide has its times; if it lasts, replace it: objectio-cli osd disk-fail " + name
                     : "look at its kernel messages: dmesg"));
             case FULL -> Optional.of(new Problem(false, which + ": it takes no new shards.", disk.errorText().equals(DiskReport.NO_INODES)
                     ? "see df -i; delete large objects, or give it a file system with more: docs/operations.md, File systems"
                     : MAKE_ROOM));
-            case AWAY -> Optional.of(new Problem(false, which + ".", "mount it again, and it comes back by itself; or replace it:"
-                    + " objectio-cli osd disk-fail " + disk.osd() + " " + disk.path()));
+            case AWAY -> Optional.of(new Problem(false, which + ".", (shared
+                    ? "another disk has come to its path; if this one is gone for good:"
+                    : "mount it again, and it comes back by itself; or replace it:") + " objectio-cli osd disk-fail " + name));
             case FAILED -> Optional.of(new Problem(false, which + ".",
                     "replace it: a new disk at " + disk.path() + ", then objectio-cli osd"
-                            + " disk-init and disk-add " + disk.osd() + " " + disk.path() + "; or osd remove " + disk.osd() + " "
-                            + disk.path()));
+                            + " disk-init and disk-add " + disk.osd() + " " + disk.path() + "; or osd remove " + name));
         };
     }
 

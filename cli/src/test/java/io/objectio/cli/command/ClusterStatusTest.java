@@ -133,6 +133,18 @@ class ClusterStatusTest {
     }
 
     @Test
+    void namesADiskByItsIdWhereAnotherHasComeToItsPath() {
+        List<Disk> disks = eightDisks(DiskState.AWAY);
+        status(cluster(allUp(), disks, true, List.of(1500L, 0L, 0L), 0));
+        assertThat(console.out).contains("mount it again", "osd disk-fail osd4 /d8");
+
+        disks.add(new Disk(new DiskId(0, 9), new OsdId("osd4"), "/d8", DiskState.HEALTHY, Optional.empty(), Optional.empty(),
+                Optional.empty(), 0, "", disks.getLast().pace()));
+        status(cluster(allUp(), disks, true, List.of(1500L, 0L, 0L), 0));
+        assertThat(console.out).contains("osd disk-fail osd4 " + new DiskId(0, 4)).doesNotContain("mount it again");
+    }
+
+    @Test
     void aLeaderThatCannotWriteItsLogIsNotHealthy() {
         AdminResponse.MetaStatus meta = new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5,
                 List.of(new AdminResponse.Member("meta1", true, false, 9, Optional.empty(), Optional.of(12_000L))));
