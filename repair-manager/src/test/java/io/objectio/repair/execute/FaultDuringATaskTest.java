@@ -131,6 +131,10 @@ class FaultDuringATaskTest {
         reports.drainPermits();
         reports.acquire(10);
         answer(first);
+        // The lapsed task ends, with no other call answered.
+        while (worker.tasks() > 1) {
+            reports.acquire();
+        }
         while (!cluster.moved() || !cluster.idle()) {
             reports.acquire();
             Optional.ofNullable(calls.poll()).ifPresent(this::answer);
