@@ -250,6 +250,7 @@ class DiskAdministrationTest {
         assertThat(fixture.ask(meta, new AdminRequest.FailDisk(OSD, "/mnt/disk0", false, false))).isInstanceOfSatisfying(
                 MetaResponse.Failed.class,
                 failed -> assertThat(failed.message()).contains(fresh + " is HEALTHY", new DiskId(1, 0) + " is AWAY"));
+        assertThat(init("/mnt/disk0", true, false).refusal()).as("what is advised can be typed").endsWith("osd disk-fail osd1 " + fresh);
 
         assertThat(fail(fresh.toString(), false, false).done()).isTrue();
         assertThat(disks()).as("nor does the old one hide its failure").anyMatch(disk -> disk.id().equals(fresh));

@@ -187,7 +187,7 @@ final class DiskAdministration {
     private String obstacle(MetaReader reader, ClusterMap map, DiskRow disk, boolean force) {
         if (disk.state() != DiskState.FAILED) {
             return disk.osd() + "'s disk at " + disk.path() + " is " + disk.state() + ". To replace it give it up first: osd disk-fail "
-                    + disk.osd() + " " + disk.path();
+                    + arguments(map, disk);
         }
         long waiting = map.pgs().stream().filter(pg -> pg.names(disk.id())).count();
         Counts counts = desk.health(reader, map);
@@ -343,6 +343,11 @@ final class DiskAdministration {
     /** By id, or as {@link DiskNames} has it, where only one is meant. */
     static Optional<DiskRow> find(ClusterMap map, OsdId osd, String name) {
         return Optional.of(named(map, osd, name)).filter(disks -> disks.size() == 1).map(List::getFirst);
+    }
+
+    /** What to type after a command for that disk. */
+    static String arguments(ClusterMap map, DiskRow disk) {
+        return disk.osd() + " " + (find(map, disk.osd(), disk.path()).filter(disk::equals).isPresent() ? disk.path() : disk.id());
     }
 
     /** Several where a disk has come to the path of one that is AWAY. */

@@ -272,11 +272,11 @@ final class LayoutAdmin {
             return Optional.of(String.format(Locale.ROOT, "%,d shards are on %s and not on another disk yet%s", shards, disk.path(),
                     reader.drainBegun(disk).isPresent() || !map.writable(disk.id())
                             ? ": wait until they are (osd drain-status, repair status)"
-                            : ": first osd drain " + disk.osd() + " " + disk.path()));
+                            : ": first osd drain " + DiskAdministration.arguments(map, disk)));
         }
         if (map.writable(disk.id())) {
-            return Optional.of(disk.path() + " is " + disk.state() + " and takes new shards: first osd drain " + disk.osd() + " "
-                    + disk.path());
+            return Optional.of(disk.path() + " is " + disk.state() + " and takes new shards: first osd drain "
+                    + DiskAdministration.arguments(map, disk));
         }
         return groups == 0
                 ? UnnamedShards.mayBeOn(reader, map, disk)
