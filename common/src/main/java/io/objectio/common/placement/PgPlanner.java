@@ -23,8 +23,8 @@ import java.util.function.ToLongFunction;
  * Says which placement groups to create: a pure function of the map. Stateless, any thread.
  *
  * <ul>
- * <li>k+m or more writable disks: groups until each of these disks is in {@value #GROUPS_PER_DISK} that are WRITABLE, not moving and not full.
- * A slot that moves from a disk counts for it: a disk that is back gets its slots back, and no group is ever removed.</li>
+ * <li>k+m or more writable disks: groups until each of these disks is in {@value #GROUPS_PER_DISK} that are WRITABLE, not moving, not full and not
+ * {@link DoubledGroups doubled}. A slot that moves from a disk counts for it: a disk that is back gets its slots back, and no group is ever removed.</li>
  * <li>One writable disk short: nothing while some WRITABLE_DEGRADED group has room. Else one such group, with its last slot on a disk that is known
  * but not writable now, preferably one that comes back by itself (AWAY or of a DOWN OSD, then DRAINING, FULL, FAILED): otherwise a cluster whose
  * groups are full would stop taking writes at the loss of the first disk, though five of six shards may be acknowledged.</li>
@@ -77,10 +77,13 @@ public final class PgPlanner {
             pg.slots().forEach(slot -> groups.merge(slot.current(), 1, Integer::sum));
             pg.slots().subList(0, scheme.k()).forEach(slot -> dataSlots.merge(slot.current(), 1, Integer::sum));
         };
-        open.stream().filter(pg -> map.writability(pg) == Writability.WRITABLE && pg.slots().stream().noneMatch(Slot::moving))
-                .forEach(count);
-        open.stream().filter(pg -> map.writability(pg) == Writability.WRITABLE).flatMap(pg -> pg.slots().stream())
-                .flatMap(slot -> slot.previous().stream()).forEach(disk -> groups.computeIfPresent(disk, (_, others) -> others + 1));
+        List<PgRow> whole = open.stream().filter(pg -> map.writability(pg) == Writability.WRITABLE).toList();
+        List<DiskId> left = whole.stream().flatMap(pg -> pg.slots().stream()).flatMap(slot -> slot.previous().stream())
+                .filter(map::writable).toList();
+        // Slots that go back to a host, or further apart by order, bring groups that are not doubled: those are waited for.
+        DoubledGroups doubled = new DoubledGroups(map);
+        whole.stream().filter(pg -> !pg.moving() && !(left.isEmpty() && doubled.contains(pg))).forEach(count);
+        left.forEach(disk -> groups.merge(disk, 1, Integer::sum));
         SpreadBound bound = SpreadBound.of(writable, scheme);
         List<PgRow> plan = new ArrayList<>();
         while (plan.size() < MAX_GROUPS) {

@@ -7,6 +7,8 @@ import io.objectio.common.cluster.Slot;
 import io.objectio.common.cluster.Writability;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.placement.DoubledGroups;
+import io.objectio.common.placement.Placer;
 import io.objectio.common.placement.SpreadBound;
 import io.objectio.common.time.RandomSource;
 import io.objectio.gateway.cluster.DiskHealth;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  * Takes the placement group for a blob: of the best class that has any, the less loaded of two at random. Load is the number of blobs that this
  * gateway is writing there. Small blobs stay with a group for a {@link GroupRun}, while all is well with it. Any thread.
  *
- * <p>Classes, best first: writable; writable but full; writable but moving; writable with one slot away (by the map, or by calls that failed or were late a
+ * <p>Classes, best first: writable; writable but full; writable but {@link DoubledGroups doubled}; writable but moving; writable with one slot away (by the map, or by calls that failed or were late a
  * moment ago: that disk is not written then, another stands in if one is free); groups with more such slots, of which the map holds all but one for good, as when two hosts have just
  * lost their power. There other disks stand in; where too few can, the map's word is tried. Last come groups that the map holds for read-only, until their
  * slots have moved: only with disks that stand in.
@@ -53,14 +55,16 @@ public final class PgChooser {
     private static final int DRAWN = 32;
     private static final int WELL = 0;
     private static final int FULL = 1;
-    private static final int MOVING = 2;
-    private static final int ONE_AWAY = 3;
-    private static final int SILENT = 4;
-    private static final int READ_ONLY = 5;
+    private static final int DOUBLED = 2;
+    private static final int MOVING = 3;
+    private static final int ONE_AWAY = 4;
+    private static final int SILENT = 5;
+    private static final int READ_ONLY = 6;
 
     private final RandomSource random;
     private final GroupRun run = new GroupRun();
     private final ConcurrentHashMap<PgId, AtomicInteger> load = new ConcurrentHashMap<>();
+    private volatile Optional<DoubledGroups> ofLastMap = Optional.empty();
 
     public PgChooser(RandomSource random) { this.random = random; }
 
@@ -110,9 +114,9 @@ public final class PgChooser {
         return judged(map.pgs(), map, health, allowed);
     }
 
-    private static List<List<Choice>> judged(List<PgRow> groups, ClusterMap map, DiskHealth health, Predicate<PgRow> allowed) {
+    private List<List<Choice>> judged(List<PgRow> groups, ClusterMap map, DiskHealth health, Predicate<PgRow> allowed) {
         List<List<Choice>> classes = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
-                new ArrayList<>());
+                new ArrayList<>(), new ArrayList<>());
         for (PgRow pg : groups) {
             if (allowed.test(pg)) {
                 judge(pg, map, health, classes);
@@ -121,7 +125,7 @@ public final class PgChooser {
         return classes;
     }
 
-    static boolean anyLacksOneAtMost(ClusterMap map, DiskHealth health) {
+    boolean anyLacksOneAtMost(ClusterMap map, DiskHealth health) {
         return map.pgs().stream().flatMap(pg -> judged(List.of(pg), map, health, _ -> true).subList(0, SILENT).stream())
                 .anyMatch(choices -> !choices.isEmpty());
     }
@@ -129,7 +133,7 @@ public final class PgChooser {
     /** The blob of a choice is durable or given up. */
     public void done(PgId pg) { counter(pg).decrementAndGet(); }
 
-    private static void judge(PgRow pg, ClusterMap map, DiskHealth health, List<List<Choice>> classes) {
+    private void judge(PgRow pg, ClusterMap map, DiskHealth health, List<List<Choice>> classes) {
         Set<Integer> away = new HashSet<>();
         Set<Integer> suspect = new HashSet<>();
         boolean moving = false;
@@ -146,12 +150,21 @@ public final class PgChooser {
         if (map.writability(pg) == Writability.READ_ONLY) {
             classes.get(READ_ONLY).add(new Choice(pg, away));
         } else if (away.isEmpty() && suspect.isEmpty()) {
-            classes.get(moving ? MOVING : map.full().contains(pg.id()) ? FULL : WELL).add(new Choice(pg, Set.of()));
+            classes.get(moving ? MOVING : doubled(map).contains(pg) ? DOUBLED : map.full().contains(pg.id()) ? FULL : WELL)
+                    .add(new Choice(pg, Set.of()));
         } else if (away.size() + suspect.size() == 1 && pg.scheme().m() > 1) {
             classes.get(ONE_AWAY).add(new Choice(pg, away.isEmpty() ? suspect : away));
         } else {
             classes.get(SILENT).add(new Choice(pg, away));
         }
+    }
+
+    private DoubledGroups doubled(ClusterMap map) {
+        return ofLastMap.filter(last -> last.map().equals(map)).orElseGet(() -> {
+            DoubledGroups anew = new DoubledGroups(map);
+            ofLastMap = Optional.of(anew);
+            return anew;
+        });
     }
 
     private static boolean serves(DiskId disk, DiskHealth health) { return !health.suspect(disk) && !health.slowToWrite(disk); }
@@ -190,9 +203,9 @@ public final class PgChooser {
             if (free.isEmpty()) {
                 absent.add(i);
             } else {
-                DiskRow standIn = free.get(random.nextInt(free.size()));
-                used.add(standIn);
-                standIns.put(i, standIn.id());
+                DiskId standIn = Placer.place(free, used, bound, _ -> 1, random.nextLong(), used.size() + 1).getLast();
+                used.add(map.disk(standIn).orElseThrow());
+                standIns.put(i, standIn);
             }
         }
         return used.size() < pg.scheme().ackShards() ? Optional.empty() : Optional.of(new Choice(pg, absent, standIns));

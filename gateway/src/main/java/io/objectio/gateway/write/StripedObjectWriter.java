@@ -126,7 +126,7 @@ public final class StripedObjectWriter implements ObjectWriter, AutoCloseable {
 
     /** Would a blob that is written now lack one of its own disks at most? What can wait is not written otherwise, as it may be crowded on few hosts. */
     public boolean writesWell() {
-        return PgChooser.anyLacksOneAtMost(parts.meta().map(), parts.osds());
+        return parts.chooser().anyLacksOneAtMost(parts.meta().map(), parts.osds());
     }
 
     /** Longer ones have blobs of their own. */

@@ -7,6 +7,7 @@ import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.cluster.Writability;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
@@ -167,6 +168,30 @@ class PgChooserTest {
                 disk.incarnation(), disk.state(), disk.capacityBytes(), FailureDomain.ofHost("host" + disk.id().low() % count)));
     }
 
+    @Test
+    void takesAGroupWithTwoShardsOnAHostOnlyWhileTheSixthHostIsNotThere() {
+        PgRow first = hosts(6).pgs().getFirst();
+        PgRow doubled = new PgRow(first.id(), first.scheme(), first.epoch(),
+                IntStream.of(1, 2, 3, 4, 5, 7).mapToObj(disk -> Slot.of(TestCluster.disk(disk))).toList());
+        ClusterMap back = TestCluster.withGroup(hosts(6), doubled);
+        ClusterMap outage = back.withDisks(disk -> disk.id().low() % 6 == 0 ? disk.withState(DiskState.AWAY) : disk);
+
+        assertThat(choose(outage).pg()).isEqualTo(doubled);
+        assertThat(IntStream.range(0, 100).mapToObj(_ -> choose(back).pg())).doesNotContain(doubled);
+        health.suspect(TestCluster.disk(6), "test");
+        health.suspect(TestCluster.disk(12), "test");
+        assertThat(choose(back)).as("better than stand-ins").isEqualTo(new PgChooser.Choice(doubled, Set.of()));
+    }
+
+    @Test
+    void aStandInGoesToAHostThatHasNoShardYet() {
+        health.suspect(TestCluster.disk(1), "test");
+        for (int i = 0; i < 50; i++) {
+            assertThat(chooser.choose(hosts(7), health, SMALL, pg -> pg.names(TestCluster.disk(1))).orElseThrow().standIns().values())
+                    .singleElement().isIn(TestCluster.disk(7), TestCluster.disk(8));
+        }
+    }
+
     private void assertOthersStandIn(ClusterMap map) {
         for (int i = 0; i < 50; i++) {
             PgChooser.Choice choice = choose(map);
@@ -246,8 +271,8 @@ class PgChooserTest {
     void whatCanWaitIsNotWrittenWithoutOneOfThreeHosts() {
         List<DiskId> host = List.copyOf(ofHostAmongThree(1));
         health.suspect(host.getFirst(), "test");
-        assertThat(PgChooser.anyLacksOneAtMost(hosts(3), health)).isTrue();
+        assertThat(chooser.anyLacksOneAtMost(hosts(3), health)).isTrue();
         host.forEach(disk -> health.suspect(disk, "test"));
-        assertThat(PgChooser.anyLacksOneAtMost(hosts(3), health)).isFalse();
+        assertThat(chooser.anyLacksOneAtMost(hosts(3), health)).isFalse();
     }
 }
