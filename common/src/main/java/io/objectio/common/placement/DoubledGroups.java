@@ -7,6 +7,7 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.PgId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 public final class DoubledGroups {
     private final ClusterMap map;
     private final Map<CodingScheme, Optional<DomainLevel>> apartAt = new ConcurrentHashMap<>();
+    /** A gateway asks for dozens of groups with each blob. */
+    private final Map<PgId, Boolean> known = new ConcurrentHashMap<>();
 
     /** The first question takes a look at every disk, the others at the group alone. */
     public DoubledGroups(ClusterMap map) {
@@ -30,9 +33,10 @@ public final class DoubledGroups {
 
     public ClusterMap map() { return map; }
 
+    /** pg: as the map has it. */
     public boolean contains(PgRow pg) {
-        return apartAt.computeIfAbsent(pg.scheme(), this::widestLevelApart)
-                .filter(level -> !apart(pg.slots().stream().map(Slot::current).toList(), level)).isPresent();
+        return known.computeIfAbsent(pg.id(), _ -> apartAt.computeIfAbsent(pg.scheme(), this::widestLevelApart)
+                .filter(level -> !apart(pg.slots().stream().map(Slot::current).toList(), level)).isPresent());
     }
 
     /** Any one group of the placer tells: the seed decides which domains it takes, not how many. */
