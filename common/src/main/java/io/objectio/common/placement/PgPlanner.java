@@ -18,13 +18,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * Says which placement groups to create: a pure function of the map. Stateless, any thread.
  *
  * <ul>
  * <li>k+m or more writable disks: groups until each of these disks is in {@value #GROUPS_PER_DISK} that are WRITABLE, not moving, not full and not
- * {@link DoubledGroups doubled}. A slot that moves from a disk counts for it: a disk that is back gets its slots back, and no group is ever removed.</li>
+ * {@link DoubledGroups doubled}. A slot that moves from a disk counts for it: a disk that is back gets its slots back, and no group is ever removed.
+ * For that reason one will do for a disk that has {@value #PLENTY} or more that are not full: repair brings those back, and each outage of one of six
+ * hosts takes them all.</li>
  * <li>One writable disk short: nothing while some WRITABLE_DEGRADED group has room. Else one such group, with its last slot on a disk that is known
  * but not writable now, preferably one that comes back by itself (AWAY or of a DOWN OSD, then DRAINING, FULL, FAILED): otherwise a cluster whose
  * groups are full would stop taking writes at the loss of the first disk, though five of six shards may be acknowledged.</li>
@@ -34,6 +37,7 @@ import java.util.function.ToLongFunction;
 public final class PgPlanner {
     /** Enough that the loss of one group leaves a disk in use, and that two can be compared by load. */
     public static final int GROUPS_PER_DISK = 4;
+    private static final int PLENTY = 4 * GROUPS_PER_DISK;
     /** Groups in one plan, so that it fits in one command; the next plan goes on. */
     private static final int MAX_GROUPS = 200;
     /** How much more likely a disk that lacks groups is drawn, per group that it lacks. */
@@ -84,6 +88,8 @@ public final class PgPlanner {
         DoubledGroups doubled = new DoubledGroups(map);
         whole.stream().filter(pg -> !pg.moving() && !(left.isEmpty() && doubled.contains(pg))).forEach(count);
         left.forEach(disk -> groups.merge(disk, 1, Integer::sum));
+        open.stream().flatMap(pg -> pg.slots().stream()).collect(Collectors.groupingBy(Slot::current, Collectors.counting()))
+                .forEach((disk, all) -> groups.merge(disk, all < PLENTY ? 0 : GROUPS_PER_DISK - 1, Integer::sum));
         SpreadBound bound = SpreadBound.of(writable, scheme);
         List<PgRow> plan = new ArrayList<>();
         while (plan.size() < MAX_GROUPS) {

@@ -8,6 +8,7 @@ import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.PgId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -69,7 +70,7 @@ class DoubledGroupsTest {
         ClusterMap map = afterEachHostWasAway(with(SIX_HOSTS, List.of()));
 
         assertThat(doubled(map)).isEqualTo(map.pgs());
-        assertThat(plan(map)).hasSameSizeAs(SIX_HOSTS.pgs());
+        assertThat(plan(map).stream().flatMap(pg -> pg.slots().stream()).distinct()).hasSameSizeAs(map.disks());
     }
 
     @Test
@@ -78,6 +79,20 @@ class DoubledGroupsTest {
 
         assertThat(afterEachHostWasAway(once).pgs()).isEqualTo(once.pgs());
         assertThat(plan(once)).isEmpty();
+    }
+
+    /** Groups that were spread again have every host, and are of no use in the next outage. */
+    @Test
+    void anOutageAddsFewWhereThereArePlenty() {
+        ClusterMap plenty = with(SIX_HOSTS, IntStream.range(0, 40).mapToObj(number -> {
+            PgRow like = SIX_HOSTS.pgs().get(number % SIX_HOSTS.pgs().size());
+            return new PgRow(new PgId(0, 1, number + 1), like.scheme(), like.epoch(), like.slots());
+        }).toList());
+
+        List<PgRow> made = plan(without(plenty, Topology.host(1)));
+
+        assertThat(made).hasSizeLessThanOrEqualTo(3);
+        assertThat(made.stream().flatMap(pg -> pg.slots().stream()).distinct()).as("every disk that is left takes writes").hasSize(10);
     }
 
     @Test
