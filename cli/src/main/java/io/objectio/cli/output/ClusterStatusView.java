@@ -123,8 +123,8 @@ public record ClusterStatusView(AdminResponse.ClusterStatus status) implements V
                 .put("degraded_groups", status.degradedGroups()).put("buckets", status.buckets()).put("objects", status.objects())
                 .put("bytes", status.bytes()).putNumbers("blobs_by_missing_shards", status.missing()).put("blobs_lost", status.lost())
                 .put("repair_paused", status.repairPaused()).put("removal_stopped", status.removalStopped())
-                .put("no_repair_manager", status.noRepairManager()).put("crowded_groups", status.crowdedGroups())
-                .put("objects_exposed", status.exposed());
+                .put("no_repair_manager", status.noRepairManager()).put("crowded_groups", status.crowding().crowded())
+                .put("displaced_groups", status.crowding().displaced()).put("objects_exposed", status.exposed());
     }
 
     @Override

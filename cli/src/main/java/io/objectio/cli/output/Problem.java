@@ -245,8 +245,12 @@ record Problem(boolean urgent, String what, String next) {
         if (draining > 0) {
             notes.add("Being emptied: " + Units.counted(draining, "disk") + ", see objectio-cli osd drain-status");
         }
-        if (status.crowdedGroups() > 0) {
-            notes.add("Shards of " + Units.counted(status.crowdedGroups(), "group")
+        if (status.crowding().displaced() > 0) {
+            notes.add("Shards of " + Units.counted(status.crowding().displaced(), "group")
+                    + " share hosts or racks since disks were out; repair spreads them again, to disks that have been well for a while");
+        }
+        if (status.crowding().crowded() > 0) {
+            notes.add("Shards of " + Units.counted(status.crowding().crowded(), "group")
                     + " share hosts or racks without need; to spread them: objectio-cli cluster rebalance start");
         }
         if (status.meta().members().size() < 3 && !isStandalone(status)) {

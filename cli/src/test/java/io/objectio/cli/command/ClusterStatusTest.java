@@ -11,6 +11,7 @@ import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
+import io.objectio.protocol.admin.AdminResponse.Crowding;
 import io.objectio.protocol.admin.AdminResponse.Disk;
 import io.objectio.protocol.meta.DiskPace;
 import io.objectio.protocol.meta.MetaRequest;
@@ -57,7 +58,8 @@ class ClusterStatusTest {
         }
         return new AdminResponse.ClusterStatus("0123", osds, disks, new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5, members), 16,
                 16,
-                0, 3, 1234, 45_200_000_000L, missing, lost, repairPaused, removalStopped, false, 0, 0, Map.of(), AdminResponse.Alarms.NONE);
+                0, 3, 1234, 45_200_000_000L, missing, lost, repairPaused, removalStopped, false, Crowding.NONE, 0, Map.of(),
+                AdminResponse.Alarms.NONE);
     }
 
     private static List<AdminResponse.Osd> allUp() {
@@ -201,10 +203,10 @@ class ClusterStatusTest {
         assertThat(console.out).contains("RED", "Writes are refused: 4 disks take shards");
     }
 
-    private int statusOfWellNodes(long lacking, boolean noRepairManager, int crowdedGroups, long exposed) {
+    private int statusOfWellNodes(long lacking, boolean noRepairManager, Crowding crowding, long exposed) {
         AdminResponse.ClusterStatus well = cluster(allUp(), eightDisks(DiskState.HEALTHY), true, List.of(1500L, lacking, 0L), 0);
         return status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), well.meta(), 16, 16, 0, 3, 1234, 1000,
-                well.missing(), 0, false, Optional.empty(), noRepairManager, crowdedGroups, exposed, Map.of(), AdminResponse.Alarms.NONE));
+                well.missing(), 0, false, Optional.empty(), noRepairManager, crowding, exposed, Map.of(), AdminResponse.Alarms.NONE));
     }
 
     private int statusWithADisk(long used, long free) {
@@ -214,7 +216,7 @@ class ClusterStatusTest {
                         DiskState.HEALTHY, Optional.of(used * GB / 8), Optional.of(1000 * GB), disk.objects(), 0, "", disk.pace()))
                 .toList();
         return status(new AdminResponse.ClusterStatus("0123", well.osds(), disks, well.meta(), 16, 16, 0, 3, 1234, 1000, well.missing(), 0,
-                false, Optional.empty(), false, 0, 0, Map.of(disks.getFirst().id(), free * GB), AdminResponse.Alarms.NONE));
+                false, Optional.empty(), false, Crowding.NONE, 0, Map.of(disks.getFirst().id(), free * GB), AdminResponse.Alarms.NONE));
     }
 
     @Test
@@ -243,10 +245,10 @@ class ClusterStatusTest {
 
     @Test
     void aClusterThatCannotHealIsNotWell() {
-        assertThat(statusOfWellNodes(0, true, 0, 0)).isEqualTo(8);
+        assertThat(statusOfWellNodes(0, true, Crowding.NONE, 0)).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "No repair manager is in touch");
 
-        statusOfWellNodes(5, true, 0, 0);
+        statusOfWellNodes(5, true, Crowding.NONE, 0);
         assertThat(console.out).contains("they are rebuilt once a repair manager runs");
     }
 
@@ -257,7 +259,7 @@ class ClusterStatusTest {
     private int statusWith(AdminResponse.Alarms alarms, List<AdminResponse.Osd> osds, List<AdminResponse.Disk> disks) {
         AdminResponse.ClusterStatus well = cluster(osds, disks, true, List.of(1500L, 0L, 0L), 0);
         return status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), well.meta(), 16, 16, 0, 3, 1234, 1000,
-                well.missing(), 0, false, Optional.empty(), false, 0, 0, Map.of(), alarms));
+                well.missing(), 0, false, Optional.empty(), false, Crowding.NONE, 0, Map.of(), alarms));
     }
 
     @Test
@@ -368,12 +370,12 @@ class ClusterStatusTest {
         AdminResponse.MetaStatus alone = new AdminResponse.MetaStatus(Optional.of("meta1"), 1, 5, well.meta().members().subList(0, 1));
 
         assertThat(status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), alone, 16, 16, 0, 3, 1234, 1000,
-                well.missing(), 0, false, Optional.empty(), false, 0, 0, Map.of(), AdminResponse.Alarms.NONE))).isZero();
+                well.missing(), 0, false, Optional.empty(), false, Crowding.NONE, 0, Map.of(), AdminResponse.Alarms.NONE))).isZero();
         assertThat(console.out).contains("Note:       The metadata has 1 node and stops with the loss of one");
 
         List<OsdId> all = well.osds().stream().map(AdminResponse.Osd::id).toList();
         status(new AdminResponse.ClusterStatus("0123", well.osds(), well.disks(), alone, 16, 16, 0, 3, 1234, 1000, well.missing(), 0, false,
-                Optional.empty(), false, 0, 0, Map.of(), new AdminResponse.Alarms(all, false, 0, Optional.empty(), List.of())));
+                Optional.empty(), false, Crowding.NONE, 0, Map.of(), new AdminResponse.Alarms(all, false, 0, Optional.empty(), List.of())));
         assertThat(console.out).as("nobody else could lead").contains("None of the 4 OSDs").doesNotContain("transfer-leader");
     }
 
@@ -395,14 +397,22 @@ class ClusterStatusTest {
 
     @Test
     void objectsThatWouldNotSurviveAHostAreNotWell() {
-        assertThat(statusOfWellNodes(0, false, 0, 30)).isEqualTo(8);
+        assertThat(statusOfWellNodes(0, false, Crowding.NONE, 30)).isEqualTo(8);
         assertThat(console.out).contains("YELLOW", "Too many shards of 30 objects or parts of objects share a host", "cluster ok-to-stop");
     }
 
     @Test
     void crowdedGroupsAreWorthANote() {
-        assertThat(statusOfWellNodes(0, false, 12, 0)).isZero();
-        assertThat(console.out).contains("Note:       Shards of 12 groups share hosts", "cluster rebalance start");
+        assertThat(statusOfWellNodes(0, false, new Crowding(12, 0), 0)).isZero();
+        assertThat(console.out).contains("Note:       Shards of 12 groups share hosts", "cluster rebalance start")
+                .doesNotContain("repair spreads");
+    }
+
+    @Test
+    void displacedGroupsAskForNoOrder() {
+        assertThat(statusOfWellNodes(0, false, new Crowding(0, 5), 0)).isZero();
+        assertThat(console.out).contains("Note:       Shards of 5 groups share hosts", "repair spreads them again")
+                .doesNotContain("rebalance");
     }
 
     @Test
@@ -454,7 +464,7 @@ class ClusterStatusTest {
 
     private void statusWith(AdminResponse.MetaStatus meta) {
         status(new AdminResponse.ClusterStatus("0123", allUp(), eightDisks(DiskState.HEALTHY), meta, 16, 16, 0, 3, 1234, 1000,
-                List.of(1500L, 0L, 0L), 0, false, Optional.empty(), false, 0, 0, Map.of(), AdminResponse.Alarms.NONE));
+                List.of(1500L, 0L, 0L), 0, false, Optional.empty(), false, Crowding.NONE, 0, Map.of(), AdminResponse.Alarms.NONE));
     }
 
     @Test

@@ -13,7 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Which good shards to move so that those of a group stand far apart, and all disks are about equally full for their size. A pure function of the map and of what groups hold.
@@ -53,18 +55,31 @@ public final class RebalancePlanner {
     /** shardBytes: of all shards of one slot of the group. */
     public static List<SlotMove> plan(ClusterMap map, ToLongFunction<PgId> shardBytes) {
         RebalancePlanner planner = new RebalancePlanner(map, shardBytes);
-        planner.spread();
+        planner.spread(map.pgs(), _ -> true);
         while (planner.moves.size() < MAX_MOVES && planner.step()) {
             // one move more
         }
         return planner.moves.stream().limit(MAX_MOVES).toList();
     }
 
-    /** How many groups plans would spread further. */
-    public static int crowdedGroups(ClusterMap map, ToLongFunction<PgId> shardBytes) {
+    /** The first part of a plan, for some of the groups: one of the allowed moves for each that can stand further apart. */
+    public static List<SlotMove> spread(ClusterMap map, ToLongFunction<PgId> shardBytes, Predicate<PgId> groups,
+            Predicate<SlotMove> allowed) {
+        List<PgRow> some = map.pgs().stream().filter(pg -> groups.test(pg.id())).toList();
+        if (some.isEmpty()) {
+            return List.of();
+        }
         RebalancePlanner planner = new RebalancePlanner(map, shardBytes);
-        planner.spread();
-        return planner.moves.size();
+        planner.spread(some, allowed);
+        return List.copyOf(planner.moves);
+    }
+
+    /** Is the slot on its way to a disk that takes shards, and is further from the others of the group? */
+    public static boolean spreads(ClusterMap map, PgRow pg, int slot) {
+        Optional<DiskRow> from = pg.slots().get(slot).previous().flatMap(map::disk);
+        Optional<DiskRow> to = map.disk(pg.slots().get(slot).current()).filter(disk -> map.writable(disk.id()));
+        return from.isPresent() && to.isPresent()
+                && TargetPlanner.lonelier(TargetPlanner.others(map, pg, slot), to.get().domain(), from.get().domain());
     }
 
     /** Is the disk part of plans? One that is FULL or SUSPECT only gives. */
@@ -87,27 +102,29 @@ public final class RebalancePlanner {
 
     private double fill(DiskRow disk, long more) { return (double) (bytes.getOrDefault(disk.id(), 0L) + more) / disk.capacityBytes(); }
 
-    private void spread() {
-        for (PgRow pg : map.pgs()) {
+    private void spread(List<PgRow> groups, Predicate<SlotMove> allowed) {
+        for (PgRow pg : groups) {
             List<DiskRow> own = pg.slots().stream().flatMap(slot -> map.disk(slot.current()).stream()).filter(disk -> inService(map, disk))
                     .toList();
             if (shardBytes.applyAsLong(pg.id()) > 0 && !pg.moving() && own.size() == pg.slots().size()) {
-                own.stream().sorted(byFill().reversed()).flatMap(from -> furtherApart(pg, own.indexOf(from), from).stream()).findFirst()
+                own.stream().sorted(byFill().reversed())
+                        .flatMap(from -> furtherApart(pg, own.indexOf(from), from).filter(allowed).findFirst().stream()).findFirst()
                         .ifPresent(this::take);
             }
         }
     }
 
-    private Optional<SlotMove> furtherApart(PgRow pg, int slot, DiskRow from) {
+    /** To the emptiest disk first. */
+    private Stream<SlotMove> furtherApart(PgRow pg, int slot, DiskRow from) {
         if (!bounds.crowded(pg, slot, from.id())) {
-            return Optional.empty();
+            return Stream.empty();
         }
         long size = shardBytes.applyAsLong(pg.id());
         List<DiskRow> others = TargetPlanner.others(map, pg, slot);
         return disks.stream()
                 .filter(to -> to.state() != DiskState.SUSPECT && TargetPlanner.lonelier(others, to.domain(), from.domain())
                         && fill(to, size) <= ROOMY)
-                .sorted(byFill()).filter(to -> bounds.mayTake(pg, slot, to.id())).findFirst()
+                .sorted(byFill()).filter(to -> bounds.mayTake(pg, slot, to.id()))
                 .map(to -> new SlotMove(pg.id(), slot, from.id(), to.id()));
     }
 

@@ -103,12 +103,12 @@ class RebalancePlannerTest {
     @DisplayName("S4: after a host was away, one plan gives each group six hosts again")
     void spreadsWhatRepairHasCrowded() {
         ClusterMap map = withANewHost(6);
-        assertThat(RebalancePlanner.crowdedGroups(map, RebalancePlannerTest::equal)).isEqualTo(map.pgs().size());
+        assertThat(RebalancePlanner.spread(map, RebalancePlannerTest::equal, _ -> true, _ -> true)).hasSameSizeAs(map.pgs());
 
         ClusterMap after = after(map, RebalancePlanner.plan(map, RebalancePlannerTest::equal));
 
         assertThat(hostsOfEachGroup(after)).containsOnly(6L);
-        assertThat(RebalancePlanner.crowdedGroups(after, RebalancePlannerTest::equal)).isZero();
+        assertThat(RebalancePlanner.spread(after, RebalancePlannerTest::equal, _ -> true, _ -> true)).isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.objectio.it.convergence;
 
+import io.objectio.common.placement.DomainCount;
 import io.objectio.meta.command.Command;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaRequest;
@@ -21,6 +22,8 @@ final class Chores {
 
     void lead() {
         cluster.read(reader -> cluster.leader.commands(reader, disk -> cluster.disk(disk.id()).freeBytes())).forEach(cluster::lead);
+        cluster.map().pgs().stream().filter(pg -> !pg.moving())
+                .forEach(pg -> cluster.widest.merge(pg.id(), cluster.domains(pg), DomainCount::max));
     }
 
     /** The leader's tasks go on, garbage is condemned, and disks delete. */

@@ -3,9 +3,12 @@ package io.objectio.it.convergence;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
+import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
+import io.objectio.common.id.PgId;
+import io.objectio.common.placement.DomainCount;
 import io.objectio.common.time.ManualTime;
 import io.objectio.common.time.RandomSource;
 import io.objectio.meta.command.Command;
@@ -20,8 +23,10 @@ import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -29,7 +34,8 @@ import java.util.function.Function;
 /** The metadata, and six to fifteen disks on one to seven hosts with an OSD each. */
 final class ModelCluster {
     private static final List<List<Integer>> DISKS_OF_HOSTS = List.of(List.of(6), List.of(7), List.of(8), List.of(4, 4), List.of(2, 2, 2),
-            List.of(3, 3, 3), List.of(2, 2, 2, 2), List.of(5, 2, 1, 1), List.of(3, 3, 3, 3, 3), List.of(1, 1, 1, 1, 1, 1, 1));
+            List.of(3, 3, 3), List.of(2, 2, 2, 2), List.of(5, 2, 1, 1), List.of(3, 3, 3, 3, 3), List.of(1, 1, 1, 1, 1, 1, 1),
+            List.of(2, 2, 2, 2, 2, 2));
 
     final ManualTime time = new ManualTime();
     final RandomSource random;
@@ -38,6 +44,8 @@ final class ModelCluster {
     final List<Command> log = new ArrayList<>();
     final LeaderPlans leader = new LeaderPlans(this::lead, time);
     final Set<OsdId> down = new HashSet<>();
+    /** The most failure domains in which each group was seen at rest. */
+    final Map<PgId, DomainCount> widest = new HashMap<>();
     /** The ends of a link that is cut, between two OSDs or one and {@link ModelRpc#CALLER}; the map never knows. */
     List<String> cut = List.of();
     private final int racks;
@@ -94,6 +102,10 @@ final class ModelCluster {
     ClusterMap map() {
         map = map.filter(known -> known.epoch().equals(read(MetaReader::mapEpoch))).or(() -> Optional.of(read(MetaReader::map)));
         return map.orElseThrow();
+    }
+
+    DomainCount domains(PgRow pg) {
+        return DomainCount.of(pg.slots().stream().map(slot -> map().disk(slot.current()).orElseThrow()).toList(), pg.slots().size());
     }
 
     ModelDisk disk(DiskId id) { return disks.get((int) id.low() - 1); }

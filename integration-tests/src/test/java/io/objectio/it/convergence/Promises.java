@@ -64,6 +64,8 @@ final class Promises {
                 .as("left: of deleted objects").isEmpty();
         each("a host has more of its shards than it may", blob -> TargetPlanner.bound(map, blob.group().scheme())
                 .excess(blob.copies().stream().map(copy -> row(copy.disk())).toList()) == 0);
+        each("its group stands on fewer hosts or racks than it once did",
+                blob -> !cluster.domains(blob.group()).fewerThan(cluster.widest.get(blob.group().id())));
     }
 
     private void countsAreTrue() {

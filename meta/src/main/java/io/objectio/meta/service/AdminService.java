@@ -8,6 +8,7 @@ import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.Writability;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
+import io.objectio.common.id.PgId;
 import io.objectio.common.placement.RebalancePlanner;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Ticker;
@@ -39,7 +40,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -218,10 +221,18 @@ final class AdminService implements AutoCloseable {
                 (int) degraded, counts.buckets(), counts.objects(), counts.bytes(), counts.missing(), counts.lost(),
                 reader.repairSettings().paused(), removalAdmin.standsStill(reader, Duration.ZERO),
                 noRepairManager(),
-                RebalancePlanner.crowdedGroups(map, reader.slotBytes(map)), reader.spread(map).exposedObjects(),
+                crowding(reader, map), reader.spread(map).exposedObjects(),
                 heartbeats.reportsNow(ticker.nanos()).stream().filter(DiskReport::knowsItsSpace)
                         .collect(Collectors.toMap(DiskReport::disk, DiskReport::freeBytes, Math::min)),
                 alarms(reader, map, roll));
+    }
+
+    static AdminResponse.Crowding crowding(MetaReader reader, ClusterMap map) {
+        ToLongFunction<PgId> bytes = reader.slotBytes(map);
+        long underWay = map.pgs().stream().filter(pg -> pg.moving() && reader.displaced(pg.id())
+                && IntStream.range(0, pg.slots().size()).anyMatch(slot -> RebalancePlanner.spreads(map, pg, slot))).count();
+        return new AdminResponse.Crowding(RebalancePlanner.spread(map, bytes, pg -> !reader.displaced(pg), _ -> true).size(),
+                RebalancePlanner.spread(map, bytes, reader::displaced, _ -> true).size() + (int) underWay);
     }
 
     private AdminResponse.Alarms alarms(MetaReader reader, ClusterMap map, RollCall roll) {

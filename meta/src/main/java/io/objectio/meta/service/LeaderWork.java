@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -160,7 +159,7 @@ final class LeaderWork {
             if (heartbeats.heardOfAll(map.osds())) {
                 planning.plan(map, reader).ifPresent(commands::add);
                 List<Command> moving = moves.plan(map, pg -> reader.losses(map, pg), reader::moveComplete,
-                        Set.copyOf(reader.rebalance().moves()),
+                        GoodMoves.Wishes.of(reader),
                         new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), reader.slotBytes(map)),
                         reader.removalStopped().isEmpty(), now);
                 moving.forEach(command -> log.info("slot moves command={}", command));

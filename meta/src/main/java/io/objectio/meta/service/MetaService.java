@@ -49,6 +49,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private static final int MAX_SPARSE = 100;
     /** A disk that is away is waited for so long where its group can lose two more: a restart or a re-plugged cable costs no rebuild. */
     private static final Duration LONG_REPAIR_AFTER = Duration.ofMinutes(5);
+    /** A host that is back gets its shards back after so many heartbeat timeouts: one that keeps falling over would have them rebuilt each time. */
+    private static final int TIMEOUTS_UNTIL_STEADY = 10;
 
     private final MetaServiceConfig config;
     private final MetaLog metaLog;
@@ -92,7 +94,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         FaultHandler faults = around.faults();
         this.heartbeats = new Heartbeats(config.heartbeatTimeout());
         this.leases = new Leases(config.lease());
-        var moves = new MovePlanning(config.repairAfter(), config.heartbeatTimeout(), LONG_REPAIR_AFTER, heartbeats::compared);
+        var moves = new MovePlanning(config.repairAfter(), config.heartbeatTimeout(), LONG_REPAIR_AFTER,
+                config.heartbeatTimeout().multipliedBy(TIMEOUTS_UNTIL_STEADY), heartbeats::compared);
         var leaderWork = new LeaderWork(metaLog, cache, heartbeats, leases, new CapacityPlanning(heartbeats, around.ticker()), moves,
                 new RemovalWork(config.removal()), firstStart, ticker);
         this.desk = new RepairDesk(() -> metaLog.member().status().term(), () -> metaLog.member().status().ready(), metaLog::submit,

@@ -7,8 +7,6 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
-import io.objectio.common.id.PgId;
-import io.objectio.common.placement.SlotMove;
 import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.GroupLoss;
@@ -16,11 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,27 +32,17 @@ import java.util.stream.Stream;
  * A to B               B FAILED, or away for a while                             RetargetMove
  * A to B               B DRAINING or FULL, A is there                            RetargetMove; else the rest goes to stand-ins, as only B has what is settled
  * A to B               one of these two, A is there, no other disk (with room)   CancelMove; a drain waits for its FULL target
- * at rest on A         misplaced there, and there is a better disk               BeginMove
- * at rest on A         the group is empty, and B further from its other disks    BeginMove: the first groups are made before all hosts are there
- * at rest on A         an operator wants it on B (rebalance)                     BeginMove
+ * at rest on A         it would stand better on B, and nothing else begins       BeginMove: see {@link GoodMoves}
  * </pre>
  *
  * <p>While removal is stopped, a move neither ends nor turns unless one of its disks has FAILED: that may have happened in a part of the log that is lost, and the disk
  * that it would let go of has the only copies.
- *
- * <p>The last three are moves of good shards, to disks that have room for them: {@value #MAX_GOOD} groups at a time, as new blobs avoid a group that moves, and none of a group in which another
- * slot is on its way. Moves that cannot go on do not count.
  *
  * <p>{@link AwayDisks} says for how long, and {@link MoveTargets} chooses the disk. Where there is none the slot waits. One thread, except for {@link #resting}.
  */
 final class MovePlanning {
     /** A round of the leader's work has so many at most: the next is half a second later. */
     private static final int MAX_COMMANDS = 256;
-
-    private static final int MAX_GOOD = 8;
-
-    /** Disks get room without a change of the map. */
-    private static final Duration JUDGE_AGAIN = Duration.ofMinutes(5);
 
     /**
      * Why slots are at rest on disks that are not there.
@@ -67,21 +53,21 @@ final class MovePlanning {
     record Resting(Epoch map, Optional<Duration> waitEnds, int withoutTarget) {}
 
     private final AwayDisks away;
+    private final GoodMoves good;
     private final Predicate<DiskRow> compared;
     private volatile Optional<Resting> resting = Optional.empty();
-    /** The map in which no good shard was found that could stand better. */
-    private Optional<Epoch> wellPlaced = Optional.empty();
-    private long placesJudgedAt;
 
-    /** The waits as for {@link AwayDisks}. compared: of a disk that is there, do the rows know what it lacks? */
-    MovePlanning(Duration shortWait, Duration flapWait, Duration longWait, Predicate<DiskRow> compared) {
+    /** The waits as for {@link AwayDisks} and {@link GoodMoves}. compared: of a disk that is there, do the rows know what it lacks? */
+    MovePlanning(Duration shortWait, Duration flapWait, Duration longWait, Duration steadyAfter, Predicate<DiskRow> compared) {
         this.away = new AwayDisks(shortWait, flapWait, longWait);
+        this.good = new GoodMoves(steadyAfter);
         this.compared = compared;
     }
 
     /** This node begins to lead. */
     void begin() {
         away.forget();
+        good.forget();
         resting = Optional.empty();
     }
 
@@ -95,29 +81,31 @@ final class MovePlanning {
      *
      * @param losses   what blobs of a group lack
      * @param complete has the move of that slot nothing left to do, or would it have none?
-     * @param wanted   moves of good shards that an operator wants
+     * @param wishes   why good shards may have to move
      * @param removes  removal is not stopped
      * @param now      nanoseconds of a ticker
      */
-    List<Command> plan(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted,
+    List<Command> plan(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, BiPredicate<PgRow, Integer> complete,
+            GoodMoves.Wishes wishes,
             MoveTargets.Sizes sizes, boolean removes, long now) {
         away.see(map, now);
-        if (Math.abs(now - placesJudgedAt) > JUDGE_AGAIN.toNanos()) {
-            placesJudgedAt = now;
-            wellPlaced = Optional.empty();
-        }
+        good.see(map, now);
         MoveTargets targets = new MoveTargets(map, sizes);
         List<Command> commands = new ArrayList<>();
         for (PgRow group : map.pgs()) {
             if (commands.size() < MAX_COMMANDS) {
-                plan(map, group, losses, complete, wanted, targets, removes, now).ifPresent(commands::add);
+                plan(map, group, losses, complete, wishes, targets, removes, now).ifPresent(commands::add);
             }
         }
         resting = commands.isEmpty() ? Optional.of(whyAtRest(map, losses, now)) : Optional.empty();
         if (commands.isEmpty()) {
-            commands.addAll(better(map, losses, complete, wanted, targets));
+            commands.addAll(good.begin(map, wishes, (pg, slot) -> holdsNothing(losses.apply(pg)) && complete.test(pg, slot), targets));
         }
         return commands;
+    }
+
+    private static boolean holdsNothing(List<GroupLoss> losses) {
+        return losses.stream().allMatch(loss -> loss.pairs() == 0 && loss.garbage() == 0);
     }
 
     private Resting whyAtRest(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, long now) {
@@ -129,63 +117,8 @@ final class MovePlanning {
                 (int) waits.stream().filter(wait -> !wait.isPositive()).count());
     }
 
-    /** Good shards that would stand better elsewhere; only where nothing more urgent begins. */
-    private List<Command> better(ClusterMap map, Function<PgRow, List<GroupLoss>> losses, BiPredicate<PgRow, Integer> complete,
-            Set<SlotMove> wanted, MoveTargets targets) {
-        int room = MAX_GOOD - (int) map.pgs().stream().filter(pg -> advances(map, pg)).count();
-        List<Command> commands = new ArrayList<>();
-        SpreadBounds bounds = new SpreadBounds(map);
-        for (SlotMove move : wanted) {
-            boolean can = map.pg(move.pg()).filter(pg -> !pg.moving() && readable(map, pg)).isPresent()
-                    && move.stage(map, bounds) == SlotMove.Stage.WAITING;
-            if (can && commands.size() < room && commands.stream().noneMatch(begun -> of(begun, move.pg())) && targets.takeIfItFits(move)) {
-                map.pg(move.pg()).ifPresent(
-                        pg -> commands.add(new Command.BeginMove(pg.id(), move.slot(), move.from(), move.to(), pg.epoch())));
-            }
-        }
-        if (!commands.isEmpty() || room <= 0 || wellPlaced.filter(map.epoch()::equals).isPresent()) {
-            return commands;
-        }
-        // An order stays when it is carried out, and would undo each move back.
-        Set<PgId> ordered = wanted.stream().map(SlotMove::pg).collect(Collectors.toSet());
-        // Open groups first: new objects go there.
-        for (PgRow pg : Stream.concat(map.open().stream(), map.pgs().stream().filter(one -> map.full().contains(one.id()))).toList()) {
-            boolean empty = !ordered.contains(pg.id())
-                    && losses.apply(pg).stream().allMatch(loss -> loss.pairs() == 0 && loss.garbage() == 0);
-            for (int index = 0; index < pg.slots().size() && commands.size() < room && !pg.moving(); index++) {
-                DiskId at = pg.slots().get(index).current();
-                if (map.there(at) && readable(map, pg)) {
-                    Optional<DiskId> target = bounds.misplaced(pg, index, at)
-                            ? targets.takeWithRoom(pg, index)
-                            : empty && bounds.crowded(pg, index, at) && complete.test(pg, index)
-                                    ? targets.takeFurtherApart(pg, index)
-                                    : Optional.empty();
-                    if (target.isPresent()) {
-                        commands.add(new Command.BeginMove(pg.id(), index, at, target.get(), pg.epoch()));
-                        break;
-                    }
-                }
-            }
-        }
-        wellPlaced = commands.isEmpty() ? Optional.of(map.epoch()) : Optional.empty();
-        return commands;
-    }
-
-    /** Not so where its shards wait at a FULL disk, or too few of its disks are there: that may last for good. */
-    private static boolean advances(ClusterMap map, PgRow pg) {
-        return pg.slots().stream()
-                .anyMatch(slot -> slot.moving() && (map.writable(slot.current()) || slot.previous().filter(map::there).isEmpty()))
-                && readable(map, pg);
-    }
-
-    private static boolean readable(ClusterMap map, PgRow pg) {
-        return pg.slots().stream().filter(slot -> map.there(slot.previous().orElse(slot.current()))).count() >= pg.scheme().k();
-    }
-
-    private static boolean of(Command begun, PgId pg) { return begun instanceof Command.BeginMove move && move.pg().equals(pg); }
-
     private Optional<Command> plan(ClusterMap map, PgRow group, Function<PgRow, List<GroupLoss>> losses,
-            BiPredicate<PgRow, Integer> complete, Set<SlotMove> wanted, MoveTargets targets, boolean removes, long now) {
+            BiPredicate<PgRow, Integer> complete, GoodMoves.Wishes wishes, MoveTargets targets, boolean removes, long now) {
         for (int index = 0; index < group.slots().size(); index++) {
             Slot slot = group.slots().get(index);
             if (slot.previous().isPresent()) {
@@ -194,7 +127,7 @@ final class MovePlanning {
                         || (!removes && mayHaveTheOnlyCopies(map, before, slot.current()))) {
                     continue;
                 }
-                boolean mayGoBack = isWell(map, before) && !wanted.contains(new SlotMove(group.id(), index, before, slot.current()))
+                boolean mayGoBack = isWell(map, before) && !wishes.goesOn(map, group, index)
                         && !new SpreadBounds(map).misplaced(group, index, before);
                 if (map.there(slot.current()) && !(mayGoBack && new SpreadBounds(map).misplaced(group, index, slot.current()))
                         && complete.test(group, index)) {

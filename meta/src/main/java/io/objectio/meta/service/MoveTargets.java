@@ -44,6 +44,8 @@ final class MoveTargets {
         map.pgs().forEach(pg -> pg.slots().forEach(slot -> count(pg, slot.current(), slot.moving())));
     }
 
+    ToLongFunction<PgId> slotBytes() { return sizes.slotBytes(); }
+
     /** As {@link TargetPlanner#target}. */
     Optional<DiskId> take(PgRow pg, int slot) { return taken(pg, best(pg, slot)); }
 

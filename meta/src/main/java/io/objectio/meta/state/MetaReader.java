@@ -350,6 +350,11 @@ public final class MetaReader implements AutoCloseable {
     /** Moves of good shards that an operator wants. */
     public RebalancePlan rebalance() { return PlacementCatalog.rebalance(view); }
 
+    /** Does the group stand in fewer datacenters or racks, or on fewer hosts, than it once did or could have when it was made? */
+    public boolean displaced(PgId pg) {
+        return DisplacedGroups.contains(view, pg);
+    }
+
     /** Was this life of the disk removed? */
     public boolean removed(DiskReport report) { return LeavingDisks.removed(view, report); }
 

@@ -190,10 +190,12 @@ final class PlacementCatalog {
             return new MutationAnswer.Done();
         }
         long number = command.firstNumber();
+        List<DiskRow> disks = disks(step.rows());
         for (PgRow pg : command.pgs()) {
             PgId next = new PgId(Keys.GROUP, step.generation(), number++);
             Refusal.badUnless(pg.id().equals(next), () -> pg.id() + " is not the next group " + next);
             create(step, pg);
+            DisplacedGroups.created(step.rows(), pg, disks);
         }
         ClusterCatalog.advance(step.rows(), Counter.PG, command.pgs().size());
         return done(step, !command.pgs().isEmpty());

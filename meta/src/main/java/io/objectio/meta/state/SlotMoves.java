@@ -256,7 +256,9 @@ final class SlotMoves {
     private static void put(Step step, PgRow pg, int index, Slot slot) {
         PgRow now = PlacementCatalog.pg(step.rows(), pg.id()).orElse(pg);
         Epoch epoch = now.epoch().generation() == step.generation() ? now.epoch().next() : Epoch.of(step.generation(), 1);
-        PlacementCatalog.put(step, now.with(index, slot, epoch));
+        PgRow after = now.with(index, slot, epoch);
+        PlacementCatalog.put(step, after);
+        DisplacedGroups.changed(step.rows(), now, after);
     }
 
     private static String describe(Rows rows, PgId id, int index) {

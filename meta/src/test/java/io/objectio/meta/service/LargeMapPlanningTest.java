@@ -35,7 +35,7 @@ class LargeMapPlanningTest {
     private static final int GROUPS = 2_500;
     private static final Duration WAIT = Duration.ofSeconds(1);
 
-    private final MovePlanning planning = new MovePlanning(WAIT, WAIT, WAIT, _ -> true);
+    private final MovePlanning planning = new MovePlanning(WAIT, WAIT, WAIT, WAIT, _ -> true);
 
     private static OsdId osd(int host) { return new OsdId("osd" + host); }
 
@@ -50,7 +50,8 @@ class LargeMapPlanningTest {
     }
 
     private List<Command> plan(ClusterMap map, Duration now) {
-        return planning.plan(map, _ -> List.of(new GroupLoss(1, 0, 0, 0, 10, 0, true)), (_, _) -> false, Set.of(),
+        return planning.plan(map, _ -> List.of(new GroupLoss(1, 0, 0, 0, 10, 0, true)), (_, _) -> false,
+                new GoodMoves.Wishes(Set.of(), _ -> false),
                 new MoveTargets.Sizes(DiskRow::capacityBytes, _ -> 1), true, now.toNanos());
     }
 

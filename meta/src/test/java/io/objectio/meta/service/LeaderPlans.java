@@ -14,7 +14,6 @@ import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MutationAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -22,7 +21,8 @@ import java.util.function.ToLongFunction;
 
 /** What a leader decides about groups and repair, without its log and threads. */
 public final class LeaderPlans {
-    private final MovePlanning moves = new MovePlanning(Duration.ofSeconds(2), Duration.ofSeconds(30), Duration.ofMinutes(10), _ -> true);
+    private final MovePlanning moves = new MovePlanning(Duration.ofSeconds(2), Duration.ofSeconds(30), Duration.ofMinutes(10),
+            Duration.ofSeconds(10), _ -> true);
     private final RepairDesk desk;
     private final Ticker ticker;
     private long term = 1;
@@ -48,7 +48,7 @@ public final class LeaderPlans {
         if (!groups.isEmpty()) {
             commands.add(new Command.CreatePgs(reader.nextPgNumber(), groups));
         }
-        commands.addAll(moves.plan(map, pg -> reader.losses(map, pg), reader::moveComplete, new LinkedHashSet<>(reader.rebalance().moves()),
+        commands.addAll(moves.plan(map, pg -> reader.losses(map, pg), reader::moveComplete, GoodMoves.Wishes.of(reader),
                 new MoveTargets.Sizes(freeBytes, reader.slotBytes(map)), reader.removalStopped().isEmpty(), ticker.nanos()));
         return commands;
     }

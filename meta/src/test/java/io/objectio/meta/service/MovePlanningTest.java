@@ -45,7 +45,7 @@ class MovePlanningTest {
 
     private final Set<DiskId> comparing = new HashSet<>();
     private final MovePlanning planning = new MovePlanning(Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ofMinutes(5),
-            disk -> !comparing.contains(disk.id()));
+            Duration.ofMinutes(2), disk -> !comparing.contains(disk.id()));
     private final Map<Integer, DiskState> states = new HashMap<>();
     private final Set<Integer> down = new HashSet<>();
     private Set<SlotMove> wanted = Set.of();
@@ -62,8 +62,8 @@ class MovePlanningTest {
     private static DiskId disk(int number) { return new DiskId(7, number); }
 
     private List<Command> plan(long seconds) {
-        return planning.plan(map(), _ -> List.of(new GroupLoss(gone, 0, 0, -1, objects, 0, true)), (_, _) -> complete, wanted,
-                new MoveTargets.Sizes(_ -> free, _ -> 1), removes, seconds * SECOND);
+        return planning.plan(map(), _ -> List.of(new GroupLoss(gone, 0, 0, -1, objects, 0, true)), (_, _) -> complete,
+                new GoodMoves.Wishes(wanted, _ -> false), new MoveTargets.Sizes(_ -> free, _ -> 1), removes, seconds * SECOND);
     }
 
     private ClusterMap map() {

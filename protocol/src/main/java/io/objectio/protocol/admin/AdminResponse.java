@@ -65,13 +65,13 @@ public sealed interface AdminResponse extends Message {
 
     /**
      * missing.get(n): blobs (as owners count them) with n shards missing, n = 0..m; lost: with fewer than k good. removalStopped: why nothing is
-     * removed; empty where removal goes on. noRepairManager: the leader has heard of none for a while. crowdedGroups: whose shards a rebalance would
-     * put further apart. exposed: objects that have all shards, and more than m in one failure domain though the disks allow better. freeBytes: of the
+     * removed; empty where removal goes on. noRepairManager: the leader has heard of none for a while.
+     * exposed: objects that have all shards, and more than m in one failure domain though the disks allow better. freeBytes: of the
      * file systems of those disks that have said so lately.
      */
     record ClusterStatus(String cluster, List<Osd> osds, List<Disk> disks, MetaStatus meta, int placementGroups, int writableGroups,
             int degradedGroups, long buckets, long objects, long bytes, List<Long> missing, long lost, boolean repairPaused,
-            Optional<String> removalStopped, boolean noRepairManager, int crowdedGroups, long exposed,
+            Optional<String> removalStopped, boolean noRepairManager, Crowding crowding, long exposed,
             Map<DiskId, Long> freeBytes, Alarms alarms) implements AdminResponse {
         public ClusterStatus {
             freeBytes = Map.copyOf(freeBytes);
@@ -79,6 +79,16 @@ public sealed interface AdminResponse extends Message {
             disks = List.copyOf(disks);
             missing = List.copyOf(missing);
         }
+    }
+
+    /**
+     * Groups whose shards could stand further apart now.
+     *
+     * @param crowded   those that wait for a rebalance
+     * @param displaced those that an outage or a drain has crowded: they are spread without one, or are on their way
+     */
+    record Crowding(int crowded, int displaced) {
+        public static final Crowding NONE = new Crowding(0, 0);
     }
 
     /**

@@ -118,7 +118,7 @@ final class AdminFields {
         out.i32(status.placementGroups()).i32(status.writableGroups()).i32(status.degradedGroups()).i64(status.buckets())
                 .i64(status.objects()).i64(status.bytes()).list(status.missing(), Fields::putLong).i64(status.lost())
                 .bool(status.repairPaused()).optional(status.removalStopped(), FieldWriter::text).bool(status.noRepairManager())
-                .i32(status.crowdedGroups()).i64(status.exposed());
+                .i32(status.crowding().crowded()).i32(status.crowding().displaced()).i64(status.exposed());
         // In the order of the disks.
         status.disks().forEach(disk -> out.optional(Optional.ofNullable(status.freeBytes().get(disk.id())), Fields::putLong));
         AdminResponse.Alarms alarms = status.alarms();
@@ -142,7 +142,8 @@ final class AdminFields {
         long lost = in.i64();
         boolean repairPaused = in.bool();
         return new ClusterStatus(cluster, osds, disks, meta, placementGroups, writableGroups, degradedGroups, buckets, objects, bytes,
-                missing, lost, repairPaused, in.optional(FieldReader::text), in.bool(), in.i32(), in.i64(), getFree(in, disks),
+                missing, lost, repairPaused, in.optional(FieldReader::text), in.bool(), new AdminResponse.Crowding(in.i32(), in.i32()),
+                in.i64(), getFree(in, disks),
                 new AdminResponse.Alarms(in.list(Fields::getOsd), in.bool(), in.i64(), in.optional(FieldReader::text),
                         in.list(NoticedCodec::read)));
     }

@@ -165,7 +165,7 @@ final class MessageTypes {
     static final int DISKS_ARE = 0x0602;
     /** 0x060c and 0x0611 were these two without word of diverged members. */
     static final int META_STATUS = 0x0612;
-    static final int CLUSTER_STATUS = 0x0613;
+    static final int CLUSTER_STATUS = 0x0614;
     static final int OBJECT_VERIFIED = 0x060a;
     static final int VERIFIED_PAGE = 0x0606;
     static final int RECONCILED = 0x0609;
