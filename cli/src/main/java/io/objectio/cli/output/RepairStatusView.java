@@ -39,6 +39,9 @@ public record RepairStatusView(RepairStatus status, boolean live) implements Vie
         } else if (status.throttleBytesPerSecond() > 0) {
             lines.add("Limit:      " + Units.bytes(status.throttleBytesPerSecond()) + "/s, set by repair throttle");
         }
+        if (!wide && status.queue() == 0 && status.movingSlots() > 0) {
+            lines.add("Moving:     " + Units.counted(status.movingSlots(), "slot") + " to other disks, see objectio-cli repair list");
+        }
         if (!wide && status.misplaced() > 0) {
             lines.add("Misplaced:  " + Units.counted(status.misplaced(), "shard") + " still to be moved");
         }

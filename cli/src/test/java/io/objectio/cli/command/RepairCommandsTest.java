@@ -75,6 +75,13 @@ class RepairCommandsTest {
     }
 
     @Test
+    void workThatIsInNoQueueIsNamed() {
+        console.store.answer(new AdminRequest.GetRepairStatus(), status(0, 0, 0, Optional.empty(), "", 0));
+        assertThat(console.ask("repair", "status")).isZero();
+        assertThat(console.out).endsWith("Moving:     3 slots to other disks, see objectio-cli repair list\n");
+    }
+
+    @Test
     void repairStatusOfLostObjectsIsExitNine() {
         console.store.answer(new AdminRequest.GetRepairStatus(), status(3, 0, 0, Optional.empty(), "", 2));
         assertThat(console.ask("repair", "status")).isEqualTo(9);
