@@ -30,7 +30,10 @@ public final class RebalancePlanner {
     /** Nobody gains from a perfect balance, and each move is work for three disks. */
     private static final double EVEN_ENOUGH = 0.1;
     private static final int MAX_MOVES = 2_000;
-    /** Shares of a disk: it is filled up to the first to spread a group, and relieved by crowding one above the second. So no plan undoes the last. */
+    /**
+     * Shares of a disk. To spread a group it is filled up to the first, and further only where that evens out too. It is relieved by crowding a group above
+     * the second. So no plan undoes the last.
+     */
     private static final double ROOMY = 0.7;
     private static final double SHORT_OF_ROOM = 0.8;
 
@@ -123,7 +126,7 @@ public final class RebalancePlanner {
         List<DiskRow> others = TargetPlanner.others(map, pg, slot);
         return disks.stream()
                 .filter(to -> to.state() != DiskState.SUSPECT && TargetPlanner.lonelier(others, to.domain(), from.domain())
-                        && fill(to, size) <= ROOMY)
+                        && (fill(to, size) <= ROOMY || fill(to, size) < fill(from, 0)))
                 .sorted(byFill()).filter(to -> bounds.mayTake(pg, slot, to.id()))
                 .map(to -> new SlotMove(pg.id(), slot, from.id(), to.id()));
     }

@@ -122,6 +122,34 @@ class RebalancePlannerTest {
     }
 
     @Test
+    @DisplayName("D4: a cluster that is more than 70 % full is spread as long as that evens it out")
+    void spreadsOntoDisksThatAreEmptierThanTheirSources() {
+        ClusterMap map = manyGroups(withANewHost(6));
+        long slotBytes = map.disks().getFirst().capacityBytes() * 78 / 100 / (map.pgs().size() / 2);
+
+        ClusterMap after = after(map, RebalancePlanner.spread(map, _ -> slotBytes, _ -> true, _ -> true));
+
+        assertThat(hostsOfEachGroup(after)).filteredOn(hosts -> hosts == 6).hasSizeGreaterThan(map.pgs().size() * 97 / 100);
+    }
+
+    @Test
+    void noPlanUndoesTheLastHoweverFullTheDisksAre() {
+        ClusterMap map = manyGroups(Topology.hosts(1, 2, 2, 3, 2, 4).map());
+        for (int percent = 50; percent <= 90; percent += 5) {
+            long slotBytes = map.disks().getFirst().capacityBytes() * map.disks().size() * percent / 100 / (6L * map.pgs().size());
+            ClusterMap _ = atRest(map, slotBytes);
+        }
+    }
+
+    /** 200 groups on the disks that have any. */
+    private static ClusterMap manyGroups(ClusterMap map) {
+        List<DiskRow> used = map.disks().stream().filter(disk -> map.pgs().stream().anyMatch(pg -> pg.names(disk.id()))).toList();
+        return new ClusterMap(map.cluster(), map.epoch(), map.osds(), map.disks(),
+                IntStream.rangeClosed(1, 200).mapToObj(number -> new PgRow(new PgId(0, 1, number), Topology.SCHEME, map.epoch(),
+                        Placer.place(used, SpreadBound.of(used, Topology.SCHEME), number, 6).stream().map(Slot::of).toList())).toList());
+    }
+
+    @Test
     @DisplayName("D7: full disks give shards to a new host")
     void relievesFullDisks() {
         ClusterMap map = withANewHost(7).withDisks(disk -> Topology.host(7).test(disk) ? disk : disk.withState(DiskState.FULL));
