@@ -3,6 +3,7 @@ package io.objectio.common.placement;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
@@ -13,9 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * Which good shards to move so that those of a group stand far apart, and all disks are about equally full for their size. A pure function of the map and of what groups hold.
@@ -43,6 +45,7 @@ public final class RebalancePlanner {
     private final Map<DiskId, Map<PgId, PgRow>> offered = new HashMap<>();
     private final Map<DiskId, Long> bytes = new HashMap<>();
     private final List<DiskRow> disks;
+    private final Map<FailureDomain, List<DiskRow>> hosts;
     private final SpreadBounds bounds;
     private final List<SlotMove> moves = new ArrayList<>();
 
@@ -51,6 +54,7 @@ public final class RebalancePlanner {
         this.bounds = new SpreadBounds(map);
         this.shardBytes = shardBytes;
         this.disks = map.disks().stream().filter(disk -> inService(map, disk) && disk.capacityBytes() > 0).toList();
+        this.hosts = disks.stream().collect(Collectors.groupingBy(DiskRow::domain));
         map.pgs().stream().filter(pg -> !pg.moving()).forEach(pg -> pg.slots().forEach(slot -> offeredBy(slot.current()).put(pg.id(), pg)));
         map.pgs().forEach(pg -> pg.slots().forEach(slot -> bytes.merge(slot.current(), shardBytes.applyAsLong(pg.id()), Long::sum)));
     }
@@ -111,24 +115,22 @@ public final class RebalancePlanner {
                     .toList();
             if (shardBytes.applyAsLong(pg.id()) > 0 && !pg.moving() && own.size() == pg.slots().size()) {
                 own.stream().sorted(byFill().reversed())
-                        .flatMap(from -> furtherApart(pg, own.indexOf(from), from).filter(allowed).findFirst().stream()).findFirst()
+                        .flatMap(from -> furtherApart(pg, own.indexOf(from), from, allowed).stream()).findFirst()
                         .ifPresent(this::take);
             }
         }
     }
 
-    /** To the emptiest disk first. */
-    private Stream<SlotMove> furtherApart(PgRow pg, int slot, DiskRow from) {
-        if (!bounds.crowded(pg, slot, from.id())) {
-            return Stream.empty();
-        }
+    /** To the emptiest disk. What is dear is asked last, and of a host once. */
+    private Optional<SlotMove> furtherApart(PgRow pg, int slot, DiskRow from, Predicate<SlotMove> allowed) {
         long size = shardBytes.applyAsLong(pg.id());
         List<DiskRow> others = TargetPlanner.others(map, pg, slot);
-        return disks.stream()
-                .filter(to -> to.state() != DiskState.SUSPECT && TargetPlanner.lonelier(others, to.domain(), from.domain())
+        Function<DiskRow, SlotMove> moveTo = to -> new SlotMove(pg.id(), slot, from.id(), to.id());
+        return hosts.entrySet().stream().filter(host -> TargetPlanner.lonelier(others, host.getKey(), from.domain()))
+                .flatMap(host -> host.getValue().stream())
+                .filter(to -> to.state() != DiskState.SUSPECT && map.writable(to.id()) && allowed.test(moveTo.apply(to))
                         && (fill(to, size) <= ROOMY || fill(to, size) < fill(from, 0)))
-                .sorted(byFill()).filter(to -> bounds.mayTake(pg, slot, to.id()))
-                .map(to -> new SlotMove(pg.id(), slot, from.id(), to.id()));
+                .sorted(byFill()).filter(to -> bounds.mayTake(pg, slot, to.id())).findFirst().map(moveTo);
     }
 
     private Comparator<DiskRow> byFill() { return Comparator.<DiskRow>comparingDouble(disk -> fill(disk, 0)).thenComparing(DiskRow::id); }

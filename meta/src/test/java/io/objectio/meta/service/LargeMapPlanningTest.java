@@ -70,6 +70,34 @@ class LargeMapPlanningTest {
         assertThat(plan(map, WAIT)).isNotEmpty().hasOnlyElementsOfType(Command.BeginMove.class);
     }
 
+    @Test
+    @DisplayName("S13: nor does it while all groups wait for the sixth of six large hosts to be steady")
+    void repairIsNotHeldUpByDisplacedGroups() {
+        List<DiskRow> disks = IntStream.range(0, DISKS).mapToObj(number -> new DiskRow(new DiskId(7, number), osd(number % 6),
+                "/disk" + number, Incarnation.of(1, 1), DiskState.HEALTHY, 4L << 40, FailureDomain.ofHost("host" + number % 6))).toList();
+        List<PgRow> doubled = IntStream.rangeClosed(1, GROUPS).mapToObj(number -> new PgRow(new PgId(0, 1, number), CodingScheme.RS_4_2,
+                Epoch.of(1, 1), IntStream.of(0, 1, 2, 3, 4, 6).mapToObj(at -> Slot.of(new DiskId(7, (6 * number + at) % DISKS))).toList()))
+                .toList();
+        ClusterMap map = new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9),
+                IntStream.range(0, 6).mapToObj(host -> new OsdRow(osd(host), "host" + host, OsdState.UP)).toList(), disks, doubled);
+        assertThat(look(map, true, Duration.ZERO)).hasSize(8);
+
+        long others = 0;
+        long waiting = 0;
+        for (int i = 0; i < 3; i++) {
+            others += processorNanos(() -> assertThat(look(map, false, Duration.ZERO)).isEmpty());
+            waiting += processorNanos(() -> assertThat(look(map, true, WAIT)).isEmpty());
+        }
+
+        assertThat(waiting).as("a judgement of every disk for each group would be more than ten").isLessThan(7 * others);
+    }
+
+    private static List<Command> look(ClusterMap map, boolean displaced, Duration steadyAfter) {
+        return new MovePlanning(WAIT, WAIT, WAIT, steadyAfter, _ -> true).plan(map, _ -> List.of(new GroupLoss(0, 0, 0, 0, 10, 0, true)),
+                (_, _) -> false, new GoodMoves.Wishes(Set.of(), _ -> displaced), new MoveTargets.Sizes(DiskRow::capacityBytes, _ -> 1),
+                true, 0);
+    }
+
     private static long processorNanos(Runnable work) {
         long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         work.run();
