@@ -195,7 +195,7 @@ class DiskAdministrationTest {
     @Test
     @DisplayName("An OSD that was stopped a moment ago, and is still UP, does not count as there when the next is to be stopped")
     void asksWhoIsThere() throws Exception {
-        AdminRequest check = new AdminRequest.CheckStop("osd1");
+        AdminRequest check = new AdminRequest.CheckStop(List.of("osd1"));
         assertThat(((AdminResponse.StopCheck) fixture.ask(meta, check)).effects()).noneMatch(effect -> effect.contains("does not answer"));
         resources.removeLast().close();
 

@@ -118,7 +118,7 @@ class KnownDamageTest {
                 .contains("may be their last source");
         assertThat(((AdminResponse.LostObjectsAre) store.ask(new AdminRequest.ListLostObjects(""))).objects())
                 .extracting(AdminResponse.LostObject::key).containsExactly("damaged");
-        assertThat(((AdminResponse.StopCheck) store.ask(new AdminRequest.CheckStop("osd1"))).effects())
+        assertThat(((AdminResponse.StopCheck) store.ask(new AdminRequest.CheckStop(List.of("osd1")))).effects())
                 .contains("Reads: 1 objects could not be read until it is back");
     }
 

@@ -295,7 +295,7 @@ class UnrepairableTest {
     }
 
     private static List<String> effectsOfAStop(RepairFixture store) throws Exception {
-        return ((AdminResponse.StopCheck) store.ask(new AdminRequest.CheckStop("osd1"))).effects();
+        return ((AdminResponse.StopCheck) store.ask(new AdminRequest.CheckStop(List.of("osd1")))).effects();
     }
 
     private static AdminResponse.DiskFailPlan planToFail(RepairFixture store, DiskId disk) throws Exception {

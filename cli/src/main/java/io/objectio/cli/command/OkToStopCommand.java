@@ -1,5 +1,6 @@
 package io.objectio.cli.command;
 
+import java.util.List;
 import io.objectio.cli.output.StopCheckView;
 import io.objectio.cli.output.View;
 import io.objectio.protocol.admin.AdminRequest;
@@ -7,16 +8,17 @@ import io.objectio.protocol.admin.AdminResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "ok-to-stop", description = "Says what would happen to reads and writes without an OSD, a host, a metadata node or a gateway. Exit code 0 if all goes on, 8 if not.", footer = {
-        "", "Examples:", "  objectio-cli cluster ok-to-stop osd3", "  objectio-cli cluster ok-to-stop host2 && ssh host2 reboot"})
+@Command(name = "ok-to-stop", description = "Says what would happen to reads and writes without OSDs, hosts, racks, datacenters, metadata nodes or gateways, all at once. Exit code 0 if all goes on, 8 if not.", footer = {
+        "", "Examples:", "  objectio-cli cluster ok-to-stop osd3", "  objectio-cli cluster ok-to-stop host2 && ssh host2 reboot",
+        "  objectio-cli cluster ok-to-stop host2 host3 gateway2"})
 final class OkToStopCommand extends ReadCommand {
-    @Parameters(paramLabel = "TARGET", description = "Its name, as cluster topology, meta status or the gateway's configuration has it.")
-    String target = "";
+    @Parameters(paramLabel = "TARGET", arity = "1..*", description = "Its name, as cluster topology, meta status or the gateway's configuration has it.")
+    List<String> targets = List.of();
 
     OkToStopCommand(Session session) { super(session); }
 
     @Override
     View ask(MetaLink meta) throws CliFailure {
-        return new StopCheckView(meta.ask(new AdminRequest.CheckStop(target), AdminResponse.StopCheck.class));
+        return new StopCheckView(meta.ask(new AdminRequest.CheckStop(targets), AdminResponse.StopCheck.class));
     }
 }

@@ -60,13 +60,18 @@ class LayoutCommandsTest {
     @Test
     @DisplayName("exit code 0 where all goes on, 8 where clients would feel it, so that scripts can ask before a reboot")
     void okToStop() {
-        console.store.answer(new AdminRequest.CheckStop("h2"),
+        console.store.answer(new AdminRequest.CheckStop(List.of("h2")),
                 new AdminResponse.StopCheck("h2", "osd2, meta2", true, List.of("Reads go on", "Writes go on")),
                 new AdminResponse.StopCheck("h2", "osd2, meta2", false, List.of("Writes stop until it is back")));
         assertThat(console.ask("cluster", "ok-to-stop", "h2")).isZero();
         assertThat(console.out).isEqualTo("OK to stop h2 (osd2, meta2): YES\n- Reads go on\n- Writes go on\n");
         assertThat(console.ask("cluster", "ok-to-stop", "h2")).isEqualTo(8);
         assertThat(console.out).startsWith("OK to stop h2 (osd2, meta2): NO\n");
+
+        console.store.answer(new AdminRequest.CheckStop(List.of("osd1", "osd2")),
+                new AdminResponse.StopCheck("osd1, osd2", "osd1, osd2", true, List.of()));
+        assertThat(console.ask("cluster", "ok-to-stop", "osd1", "osd2")).isZero();
+        assertThat(console.out).isEqualTo("OK to stop osd1, osd2: YES\n");
     }
 
     private static RebalanceIs rebalance(boolean begun, int moves) {

@@ -79,9 +79,9 @@ final class LayoutAdmin {
             case AdminRequest.GetDrains _ -> reads.view(this::drains).join();
             case AdminRequest.RemoveDisks(var osd, var disk, var dryRun) -> remove(osd, disk, dryRun);
             case AdminRequest.GetTopology _ -> reads.view(topology::topology).join();
-            case AdminRequest.CheckStop(var target) -> {
+            case AdminRequest.CheckStop(var targets) -> {
                 RollCall roll = orders.rollCall();
-                yield reads.view(reader -> topology.check(reader, target, roll)).join();
+                yield reads.view(reader -> topology.check(reader, targets, roll)).join();
             }
             case AdminRequest.ControlRebalance control -> rebalance.answer(control);
         };

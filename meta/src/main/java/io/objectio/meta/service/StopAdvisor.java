@@ -1,5 +1,9 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.cluster.DomainLevel;
+import io.objectio.common.cluster.OsdRow;
+import java.util.stream.Stream;
+import java.util.HashSet;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -20,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Says what clients would feel without a part of the cluster. A host is its OSDs and the metadata nodes at the same address, as far as addresses tell
+ * Says what clients would feel without some parts of the cluster. A host is its OSDs and the metadata nodes at the same address, as far as addresses tell
  * hosts apart. Pure.
  *
  * @param counts   what is missing, judged by a map
@@ -29,31 +33,49 @@ import java.util.stream.Collectors;
  */
 record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String> gateways, Function<ClusterMap, Counts> counts,
         List<DiskRow> comparing, MoveTargets.Sizes sizes, long silentMillis) {
-    /** Empty if nothing is called so. */
-    Optional<StopCheck> check(String target) {
-        Set<OsdId> osds = map.disks().stream().filter(disk -> disk.osd().name().equals(target) || disk.domain().host().equals(target))
-                .map(DiskRow::osd).collect(Collectors.toSet());
-        map.osds().stream().filter(osd -> osd.id().name().equals(target)).forEach(osd -> osds.add(osd.id()));
-        boolean host = map.disks().stream().anyMatch(disk -> disk.domain().host().equals(target));
-        Set<String> addresses = osds.stream().flatMap(osd -> map.osd(osd).stream()).map(osd -> hostOf(osd.address()))
-                .filter(address -> !address.startsWith("127.") && !address.equals("localhost") && !address.equals("local"))
-                .collect(Collectors.toSet());
-        List<GroupStatus.Member> meta = members.stream().filter(member -> member.node().equals(target)
-                || (host && (addresses.contains(hostOf(member.rpcAddress())) || hostOf(member.rpcAddress()).equals(target)))).toList();
-        boolean gateway = gateways.contains(target);
-        if (osds.isEmpty() && meta.isEmpty() && !gateway) {
-            return Optional.empty();
-        }
-        List<String> parts = new ArrayList<>(osds.stream().map(OsdId::name).sorted().toList());
-        meta.forEach(member -> parts.add(member.node()));
+    /** The first that nothing is called: an answer for the others alone would be one to another question. */
+    Optional<String> unknown(List<String> targets) {
+        return targets.stream().filter(target -> parts(List.of(target)).isEmpty()).findFirst();
+    }
+
+    /** Without all of them at once. */
+    StopCheck check(List<String> targets) {
+        Set<OsdId> osds = osds(targets);
+        List<GroupStatus.Member> meta = members(targets);
         List<String> effects = new ArrayList<>();
         boolean ok = osds.isEmpty() || withoutOsds(osds, effects);
         ok &= meta.isEmpty() || withoutMembers(meta, effects);
-        ok &= !gateway || withoutGateway(target, effects);
-        if (host) {
-            effects.add("Gateways on this host are not looked at: ask for them by their names");
+        ok &= targets.stream().noneMatch(gateways::contains) || withoutGateways(targets, effects);
+        if (!disksIn(targets).isEmpty()) {
+            effects.add("Gateways on a host are not looked at: name them too");
         }
-        return Optional.of(new StopCheck(target, parts.isEmpty() ? "gateway" : String.join(", ", parts), ok, effects));
+        return new StopCheck(String.join(", ", targets), String.join(", ", parts(targets)), ok, effects);
+    }
+
+    private List<String> parts(List<String> targets) {
+        return Stream.of(osds(targets).stream().map(OsdId::name).sorted(), members(targets).stream().map(GroupStatus.Member::node),
+                gateways.stream().filter(targets::contains).sorted()).flatMap(names -> names).toList();
+    }
+
+    /** Those of the hosts, racks and datacenters that are named. */
+    private List<DiskRow> disksIn(List<String> targets) {
+        return map.disks().stream().filter(disk -> DomainLevel.HOST.of(disk).stream().anyMatch(targets::contains)).toList();
+    }
+
+    private Set<OsdId> osds(List<String> targets) {
+        return Stream.concat(disksIn(targets).stream().map(DiskRow::osd),
+                map.osds().stream().map(OsdRow::id).filter(osd -> targets.contains(osd.name()))).collect(Collectors.toSet());
+    }
+
+    private List<GroupStatus.Member> members(List<String> targets) {
+        Set<String> hosts = new HashSet<>();
+        for (DiskRow disk : disksIn(targets)) {
+            hosts.add(disk.domain().host());
+            map.osd(disk.osd()).map(osd -> hostOf(osd.address()))
+                    .filter(address -> !address.startsWith("127.") && !address.equals("localhost") && !address.equals("local"))
+                    .ifPresent(hosts::add);
+        }
+        return members.stream().filter(member -> targets.contains(member.node()) || hosts.contains(hostOf(member.rpcAddress()))).toList();
     }
 
     private static String hostOf(String address) {
@@ -123,11 +145,11 @@ record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String>
         return goesOn;
     }
 
-    private boolean withoutGateway(String target, List<String> effects) {
-        long others = gateways.stream().filter(name -> !name.equals(target)).count();
+    private boolean withoutGateways(List<String> targets, List<String> effects) {
+        long others = gateways.stream().filter(name -> !targets.contains(name)).count();
         effects.add(others > 0
                 ? others + " other gateways serve: clients go on as far as a balancer or their own list leads them there"
-                : "It is the only gateway: no client would be served");
+                : "No other gateway is left: no client would be served");
         return others > 0;
     }
 }

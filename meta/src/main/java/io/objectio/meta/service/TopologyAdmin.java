@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import java.util.List;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.placement.LayoutCheck;
@@ -49,19 +50,22 @@ final class TopologyAdmin {
                 .map(MetaReader.OpenSession::owner).collect(Collectors.toSet());
     }
 
-    Message check(MetaReader reader, String target, RollCall roll) {
+    Message check(MetaReader reader, List<String> targets, RollCall roll) {
         ClusterMap map = cache.map(reader).withDisks(roll::judged);
         Set<String> gateways = gateways(reader);
         var members = metaLog.member().status().members();
         var findings = desk.openFindings(reader);
         var sizes = new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), reader.slotBytes(map));
-        return new StopAdvisor(map, members, gateways, judged -> reader.health(judged, findings), heartbeats.comparing(map), sizes,
-                memberSilentMillis).check(target)
-                .<Message>map(check -> withSilent(check, roll))
-                .orElseGet(() -> new MetaResponse.Failed(MetaError.NO_SUCH_OSD, "nothing here is called '" + target + "'. OSDs: "
+        StopAdvisor advisor = new StopAdvisor(map, members, gateways, judged -> reader.health(judged, findings), heartbeats.comparing(map),
+                sizes, memberSilentMillis);
+        return advisor.unknown(targets)
+                .<Message>map(target -> new MetaResponse.Failed(MetaError.NO_SUCH_OSD, "nothing here is called '" + target + "'. OSDs: "
                         + names(map.osds().stream().map(osd -> osd.id().name())) + "; hosts: "
-                        + names(map.disks().stream().map(disk -> disk.domain().host())) + "; metadata nodes: "
-                        + names(members.stream().map(member -> member.node())) + "; gateways: " + names(gateways.stream())));
+                        + names(map.disks().stream().map(disk -> disk.domain().host())) + "; racks: "
+                        + names(map.disks().stream().map(disk -> disk.domain().rack())) + "; datacenters: "
+                        + names(map.disks().stream().map(disk -> disk.domain().datacenter())) + "; metadata nodes: "
+                        + names(members.stream().map(member -> member.node())) + "; gateways: " + names(gateways.stream())))
+                .orElseGet(() -> withSilent(advisor.check(targets), roll));
     }
 
     private static AdminResponse.StopCheck withSilent(AdminResponse.StopCheck check, RollCall roll) {

@@ -27,7 +27,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("cluster ok-to-stop: hosts h1, h2 and so on with two disks each, metadata on the first three")
+@DisplayName("cluster ok-to-stop: hosts h1, h2 and so on with two disks each and two in a rack, metadata on the first three")
 class StopAdvisorTest {
     private final List<GroupStatus.Member> members = new ArrayList<>(List.of(member(1, 0), member(2, 100), member(3, 200)));
     private Set<String> gateways = Set.of("gateway1", "gateway2");
@@ -46,7 +46,7 @@ class StopAdvisorTest {
             osds.add(new OsdRow(new OsdId("osd" + host), "h" + host + ":9200", OsdState.UP));
             for (int disk = 1; disk <= 2; disk++) {
                 disks.add(new DiskRow(new DiskId(host, disk), new OsdId("osd" + host), "/d" + disk, Incarnation.of(1, 1), DiskState.HEALTHY,
-                        1L << 40, FailureDomain.ofHost("h" + host)));
+                        1L << 40, new FailureDomain("dc1", "rack" + (host + 1) / 2, "h" + host)));
             }
         }
         return new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 1), osds, disks, List.of(new PgRow(new PgId(0, 1, 1), CodingScheme.RS_4_2,
@@ -68,7 +68,7 @@ class StopAdvisorTest {
                 new MoveTargets.Sizes(_ -> free, _ -> 1L << 38), 3_000);
     }
 
-    private StopCheck check(String target) { return advisor().check(target).orElseThrow(); }
+    private StopCheck check(String... targets) { return advisor().check(List.of(targets)); }
 
     @Test
     void warnsWhereTheRebuildOfAHostWouldFillTheOthers() {
@@ -89,7 +89,7 @@ class StopAdvisorTest {
         assertThat(ofFour.effects()).containsExactly("Reads go on: up to 2 shards of an object would be missing, and no more could be lost",
                 "Writes go on: 6 disks would take shards, 5 are needed",
                 "Metadata goes on: 2 of 3 metadata nodes would be left, and a majority is 2; another one leads after a moment",
-                "Gateways on this host are not looked at: ask for them by their names");
+                "Gateways on a host are not looked at: name them too");
         hosts = 3;
         StopCheck ofThree = check("osd2");
         assertThat(ofThree.ok()).isFalse();
@@ -113,15 +113,37 @@ class StopAdvisorTest {
     }
 
     @Test
-    void nothingOfThatName() { assertThat(advisor().check("osd 9")).isEmpty(); }
+    void severalThatMayGoEachByItselfAreJudgedTogether() {
+        hosts = 6;
+        for (List<String> two : List.of(List.of("osd1", "osd2"), List.of("meta1", "meta3"), List.of("gateway1", "gateway2"))) {
+            assertThat(two).allMatch(one -> check(one).ok());
+            assertThat(advisor().check(two).ok()).as("%s", two).isFalse();
+        }
+        assertThat(check("h4", "osd1", "meta2", "gateway1")).matches(StopCheck::ok).extracting(StopCheck::parts)
+                .as("the metadata node beside an OSD goes on").isEqualTo("osd1, osd4, meta2, gateway1");
+    }
+
+    @Test
+    void aRackOrADatacenterIsItsHosts() {
+        hosts = 6;
+        assertThat(check("rack2")).matches(StopCheck::ok).extracting(StopCheck::parts).isEqualTo("osd3, osd4, meta3");
+        assertThat(check("rack1").ok()).isFalse();
+        assertThat(check("dc1").parts()).isEqualTo("osd1, osd2, osd3, osd4, osd5, osd6, meta1, meta2, meta3");
+    }
+
+    @Test
+    void aNameThatNothingHasIsNotPassedOver() {
+        assertThat(advisor().unknown(List.of("osd1", "osd 9"))).contains("osd 9");
+        assertThat(advisor().unknown(List.of("osd1", "h2", "rack1", "dc1", "meta1", "gateway1"))).isEmpty();
+    }
 
     @Test
     void doesNotCountOnADiskThatIsStillBeingCompared() {
         comparing = List.of(map().disks().getFirst());
 
-        assertThat(advisor().check("osd2").orElseThrow()).matches(check -> !check.ok()).extracting(check -> check.effects().getFirst())
+        assertThat(check("osd2")).matches(check -> !check.ok()).extracting(check -> check.effects().getFirst())
                 .isEqualTo("Reads: 10 objects would need disks that are still being compared, as osd1 /d1; wait for that");
-        assertThat(advisor().check("osd1").orElseThrow().ok()).isTrue();
-        assertThat(advisor().check("osd4").orElseThrow().ok()).isTrue();
+        assertThat(check("osd1").ok()).isTrue();
+        assertThat(check("osd4").ok()).isTrue();
     }
 }

@@ -167,8 +167,10 @@ public sealed interface AdminRequest extends Message {
     /** Answer: TopologyIs. */
     record GetTopology() implements OfLayout {}
 
-    /** What would happen without an OSD, a host, a metadata node or a gateway of that name. Answer: StopCheck, or Failed NO_SUCH_OSD. */
-    record CheckStop(String target) implements OfLayout {}
+    /** What would happen without all OSDs, hosts, racks, datacenters, metadata nodes and gateways of these names. Answer: StopCheck, or Failed NO_SUCH_OSD. */
+    record CheckStop(List<String> targets) implements OfLayout {
+        public CheckStop { targets = List.copyOf(targets); }
+    }
 
     /** Moves of good shards that make disks equally full. Answer: RebalanceIs. */
     record ControlRebalance(RebalanceAction action, boolean dryRun) implements OfLayout {}

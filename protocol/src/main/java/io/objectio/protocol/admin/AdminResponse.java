@@ -307,7 +307,7 @@ public sealed interface AdminResponse extends Message {
         }
     }
 
-    /** parts: what belongs to the target. ok: clients would go on reading and writing. effects: sentences for people. */
+    /** target: the names that were asked for. parts: what belongs to them. ok: clients would go on reading and writing. effects: sentences for people. */
     record StopCheck(String target, String parts, boolean ok, List<String> effects) implements OfLayout {
         public StopCheck { effects = List.copyOf(effects); }
     }

@@ -42,7 +42,7 @@ final class LayoutCodecs {
             case UndrainDisks(var osd, var disk) -> putWhich(out, osd, disk);
             case GetDrains(),AdminRequest.GetTopology() -> {
             }
-            case AdminRequest.CheckStop(var target) -> out.text(target);
+            case AdminRequest.CheckStop(var targets) -> out.texts(targets);
             case AdminRequest.ControlRebalance(var action, var dryRun) -> {
                 Fields.putEnum(out, action);
                 out.bool(dryRun);
@@ -69,7 +69,7 @@ final class LayoutCodecs {
             }
             case MessageTypes.GET_DRAINS -> Optional.of(new GetDrains());
             case MessageTypes.GET_TOPOLOGY -> Optional.of(new AdminRequest.GetTopology());
-            case MessageTypes.CHECK_STOP -> Optional.of(new AdminRequest.CheckStop(in.text()));
+            case MessageTypes.CHECK_STOP -> Optional.of(new AdminRequest.CheckStop(in.texts()));
             case MessageTypes.CONTROL_REBALANCE -> {
                 AdminRequest.RebalanceAction action = in.enumOf(AdminRequest.RebalanceAction.values());
                 yield Optional.of(new AdminRequest.ControlRebalance(action, in.bool()));

@@ -152,7 +152,7 @@ final class MessageTypes {
     static final int GET_DRAINS = 0x0573;
     static final int REMOVE_DISKS = 0x0574;
     static final int GET_TOPOLOGY = 0x0575;
-    static final int CHECK_STOP = 0x0576;
+    static final int CHECK_STOP = 0x0579;
     static final int CONTROL_REBALANCE = 0x0577;
     static final int CANCEL_REPAIR = 0x0578;
 

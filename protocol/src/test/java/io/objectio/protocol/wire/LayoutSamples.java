@@ -33,7 +33,7 @@ final class LayoutSamples {
         return List.of(new AdminRequest.DrainDisks(OSD, Optional.of("/srv/d7"), true), new AdminRequest.UndrainDisks(OSD, Optional.empty()),
                 new AdminRequest.GetDrains(), new AdminRequest.RemoveDisks(OSD, Optional.of("d7"), false),
                 new AdminResponse.DrainPlan(OSD, List.of(DISK), 12_345, 45_200_000_000L, 24, 64, SURVIVAL, "no room", false),
-                new AdminRequest.GetTopology(), new AdminRequest.CheckStop("h2"),
+                new AdminRequest.GetTopology(), new AdminRequest.CheckStop(List.of("h2", "gateway1")),
                 new AdminRequest.ControlRebalance(AdminRequest.RebalanceAction.STOP, true),
                 new AdminResponse.TopologyIs(List.of(new OsdRow(OSD, "h2:9200", OsdState.UP)),
                         List.of(new DiskRow(new DiskId(1, 7), OSD, "/srv/d7", Incarnation.of(1, 1), DiskState.DRAINING, 1000,
