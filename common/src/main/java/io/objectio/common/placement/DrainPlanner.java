@@ -55,6 +55,7 @@ public final class DrainPlanner {
      */
     public static List<Move> plan(ClusterMap before, Set<DiskId> leaving, ToLongFunction<DiskRow> free, ToLongFunction<PgId> slotBytes) {
         ClusterMap map = draining(before, leaving);
+        SpreadBounds bounds = new SpreadBounds(map);
         Map<DiskId, Long> coming = new HashMap<>();
         Map<DiskId, Integer> load = new HashMap<>();
         map.pgs().forEach(pg -> pg.slots().forEach(slot -> load.merge(slot.current(), 1, Integer::sum)));
@@ -66,7 +67,7 @@ public final class DrainPlanner {
                 if (leaving.contains(from)) {
                     long bytes = slotBytes.applyAsLong(pg.id());
                     Predicate<DiskRow> hasRoom = disk -> coming.getOrDefault(disk.id(), 0L) + bytes <= free.applyAsLong(disk);
-                    Optional<DiskId> target = TargetPlanner.target(map, pg, index, load, hasRoom);
+                    Optional<DiskId> target = TargetPlanner.target(bounds, pg, index, load, hasRoom);
                     moves.add(new Move(pg.id(), index, from, target, target.flatMap(map::disk).filter(hasRoom).isPresent()));
                     if (target.isPresent()) {
                         coming.merge(target.get(), bytes, Long::sum);

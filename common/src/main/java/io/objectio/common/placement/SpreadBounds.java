@@ -1,5 +1,7 @@
 package io.objectio.common.placement;
 
+import java.util.stream.Collectors;
+import java.util.Collection;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.FailureDomain;
@@ -16,9 +18,13 @@ import java.util.Set;
 public final class SpreadBounds {
     private final ClusterMap map;
     private final Map<CodingScheme, SpreadBound> known = new HashMap<>();
+    /** Disks that take shards, by the domains in which the bound of a scheme binds. */
+    private final Map<CodingScheme, Collection<List<DiskRow>>> writable = new HashMap<>();
     private final Set<FailureDomain> hosts = new HashSet<>();
 
     public SpreadBounds(ClusterMap map) { this.map = map; }
+
+    public ClusterMap map() { return map; }
 
     /** As {@link TargetPlanner#bound}. */
     public SpreadBound of(CodingScheme scheme) {
@@ -36,6 +42,16 @@ public final class SpreadBounds {
     /** May a good shard of the slot move to that disk now? */
     public boolean mayTake(PgRow pg, int slot, DiskId disk) {
         return map.writable(disk) && !pg.names(disk) && !misplaced(pg, slot, disk);
+    }
+
+    /** All disks that {@link #mayTake} it, in no order. A domain is judged once, not each of its disks. */
+    List<DiskRow> takers(PgRow pg, int slot) {
+        SpreadBound bound = of(pg.scheme());
+        List<DiskRow> others = TargetPlanner.others(map, pg, slot);
+        return writable.computeIfAbsent(pg.scheme(), _ -> map.disks().stream().filter(disk -> map.writable(disk.id()))
+                .collect(Collectors.groupingBy(disk -> bound.level().map(level -> level.of(disk)))).values())
+                .stream().filter(domain -> bound.allows(others, domain.getFirst())).flatMap(List::stream)
+                .filter(disk -> !pg.names(disk.id())).toList();
     }
 
     /** Is there any host on which the shard would stand {@link TargetPlanner#furtherApart}? Mostly none, which is found out without a look at the disks. */

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Says to which disk a slot of a placement group moves: a pure function of the map. Stateless, any thread.
+ * Says to which disk a slot of a placement group moves: a pure function of the map, whose {@link SpreadBounds} the caller keeps from slot to slot.
  *
  * <ul>
  * <li>A disk that takes new shards and that no slot of the group names, now or before a move.</li>
@@ -36,27 +36,38 @@ public final class TargetPlanner {
     /**
      * The disk for a slot; empty if there is none.
      *
-     * @param load slots that disks have or will have; a disk that is not in it has none
+     * @param bounds of the map
+     * @param load   slots that disks have or will have; a disk that is not in it has none
      */
-    public static Optional<DiskId> target(ClusterMap map, PgRow pg, int slot, Map<DiskId, Integer> load) {
-        return target(map, pg, slot, load, _ -> true);
+    public static Optional<DiskId> target(SpreadBounds bounds, PgRow pg, int slot, Map<DiskId, Integer> load, Predicate<DiskRow> hasRoom) {
+        return best(bounds, pg, slot, load, preferring(candidates(bounds, pg, slot), hasRoom));
     }
 
-    /** The same where it is known which disks have room for the slot. */
-    public static Optional<DiskId> target(ClusterMap map, PgRow pg, int slot, Map<DiskId, Integer> load, Predicate<DiskRow> hasRoom) {
-        List<DiskRow> others = others(map, pg, slot);
-        List<DiskRow> free = map.disks().stream().filter(disk -> map.writable(disk.id()) && !pg.names(disk.id())).toList();
-        SpreadBound bound = bound(map, pg.scheme());
-        List<DiskRow> within = free.stream().filter(disk -> bound.allows(others, disk)).toList();
-        List<DiskRow> candidates = within.isEmpty() && !map.there(pg.slots().get(slot).current()) ? free : within;
+    /** The same for shards that can stay where they are: empty, too, if no disk has room. */
+    public static Optional<DiskId> targetWithRoom(SpreadBounds bounds, PgRow pg, int slot, Map<DiskId, Integer> load,
+            Predicate<DiskRow> hasRoom) {
+        return best(bounds, pg, slot, load, candidates(bounds, pg, slot).stream().filter(hasRoom).toList());
+    }
+
+    private static List<DiskRow> candidates(SpreadBounds bounds, PgRow pg, int slot) {
+        ClusterMap map = bounds.map();
+        List<DiskRow> within = bounds.takers(pg, slot);
+        return within.isEmpty() && !map.there(pg.slots().get(slot).current())
+                ? map.disks().stream().filter(disk -> map.writable(disk.id()) && !pg.names(disk.id())).toList()
+                : within;
+    }
+
+    private static Optional<DiskId> best(SpreadBounds bounds, PgRow pg, int slot, Map<DiskId, Integer> load, List<DiskRow> among) {
+        List<DiskRow> candidates = preferring(among, disk -> disk.state() == DiskState.HEALTHY);
         if (candidates.isEmpty()) {
             return Optional.empty();
         }
-        candidates = preferring(preferring(candidates, hasRoom), disk -> disk.state() == DiskState.HEALTHY);
+        List<DiskRow> others = others(bounds.map(), pg, slot);
         double roomiest = candidates.stream().mapToDouble(disk -> room(disk, load)).max().orElseThrow();
         // Much emptier disks win by far, about equal ones by draw, so that a lost disk's slots go to all others.
-        return Optional.of(Placer.place(candidates, others, bound, disk -> Math.pow(room(disk, load) / roomiest, SHARPNESS),
-                pg.id().value() * 31 + slot, others.size() + 1).getLast());
+        return Optional
+                .of(Placer.place(candidates, others, bounds.of(pg.scheme()), disk -> Math.pow(room(disk, load) / roomiest, SHARPNESS),
+                        pg.id().value() * 31 + slot, others.size() + 1).getLast());
     }
 
     private static List<DiskRow> preferring(List<DiskRow> disks, Predicate<DiskRow> better) {
@@ -65,10 +76,11 @@ public final class TargetPlanner {
     }
 
     /** The {@link #target}, if the shard has fewer others in its datacenter there, or as many and fewer in its rack, or then on its host. */
-    public static Optional<DiskId> furtherApart(ClusterMap map, PgRow pg, int slot, Map<DiskId, Integer> load) {
+    public static Optional<DiskId> furtherApart(SpreadBounds bounds, PgRow pg, int slot, Map<DiskId, Integer> load) {
+        ClusterMap map = bounds.map();
         List<DiskRow> others = others(map, pg, slot);
         FailureDomain now = map.disk(pg.slots().get(slot).current()).orElseThrow().domain();
-        return target(map, pg, slot, load).filter(disk -> lonelier(others, map.disk(disk).orElseThrow().domain(), now));
+        return target(bounds, pg, slot, load, _ -> true).filter(disk -> lonelier(others, map.disk(disk).orElseThrow().domain(), now));
     }
 
     static boolean lonelier(List<DiskRow> others, FailureDomain there, FailureDomain than) {

@@ -51,7 +51,8 @@ class TargetPlannerTest {
     void neverTakesTheDiskThatAnotherSlotIsLeaving() {
         List<Slot> slots = slots();
         slots.set(1, Slot.moving(disk(2), disk(7)));
-        assertThat(TargetPlanner.target(map(), new PgRow(new PgId(0, 1, 1), CodingScheme.RS_4_2, Epoch.of(1, 1), slots), 0, Map.of()))
+        assertThat(TargetPlanner.target(new SpreadBounds(map()), new PgRow(new PgId(0, 1, 1), CodingScheme.RS_4_2, Epoch.of(1, 1), slots),
+                0, Map.of(), _ -> true))
                 .contains(disk(8));
     }
 
@@ -78,13 +79,14 @@ class TargetPlannerTest {
         Map<DiskId, Integer> load = new HashMap<>();
         for (int group = 1; group <= 80; group++) {
             PgRow pg = new PgRow(new PgId(0, 1, group), CodingScheme.RS_4_2, Epoch.of(1, 1), slots());
-            TargetPlanner.target(map(), pg, 0, load).ifPresent(disk -> load.merge(disk, 1, Integer::sum));
+            TargetPlanner.target(new SpreadBounds(map()), pg, 0, load, _ -> true).ifPresent(disk -> load.merge(disk, 1, Integer::sum));
         }
         assertThat(load).hasSize(8).allSatisfy((_, slots) -> assertThat(slots).isBetween(6, 16));
     }
 
     private Optional<DiskId> target(int group, Map<DiskId, Integer> load) {
-        return TargetPlanner.target(map(), new PgRow(new PgId(0, 1, group), CodingScheme.RS_4_2, Epoch.of(1, 1), slots()), 0, load);
+        return TargetPlanner.target(new SpreadBounds(map()), new PgRow(new PgId(0, 1, group), CodingScheme.RS_4_2, Epoch.of(1, 1), slots()),
+                0, load, _ -> true);
     }
 
     private static List<Slot> slots() {

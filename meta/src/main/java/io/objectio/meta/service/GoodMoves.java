@@ -120,7 +120,7 @@ final class GoodMoves {
         Round(ClusterMap map, MoveTargets targets) {
             this.map = map;
             this.targets = targets;
-            this.bounds = new SpreadBounds(map);
+            this.bounds = targets.bounds();
             this.room = MAX_GROUPS - map.pgs().stream().filter(this::advances).count();
         }
 

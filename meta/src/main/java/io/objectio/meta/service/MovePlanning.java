@@ -7,7 +7,6 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
-import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.GroupLoss;
 import java.time.Duration;
@@ -128,8 +127,8 @@ final class MovePlanning {
                     continue;
                 }
                 boolean mayGoBack = isWell(map, before) && !wishes.goesOn(map, group, index)
-                        && !new SpreadBounds(map).misplaced(group, index, before);
-                if (map.there(slot.current()) && !(mayGoBack && new SpreadBounds(map).misplaced(group, index, slot.current()))
+                        && !targets.bounds().misplaced(group, index, before);
+                if (map.there(slot.current()) && !(mayGoBack && targets.bounds().misplaced(group, index, slot.current()))
                         && complete.test(group, index)) {
                     return Optional.of(new Command.EndMove(group.id(), index, slot.current(), before, group.epoch()));
                 }

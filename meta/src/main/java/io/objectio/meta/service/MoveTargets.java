@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
@@ -33,6 +34,7 @@ final class MoveTargets {
     }
 
     private final ClusterMap map;
+    private final SpreadBounds bounds;
     private final Sizes sizes;
     private final Map<DiskId, Integer> slots = new HashMap<>();
     /** The groups whose slots are on their way to a disk; all their bytes count, also those that have arrived. */
@@ -40,31 +42,33 @@ final class MoveTargets {
 
     MoveTargets(ClusterMap map, Sizes sizes) {
         this.map = map;
+        this.bounds = new SpreadBounds(map);
         this.sizes = sizes;
         map.pgs().forEach(pg -> pg.slots().forEach(slot -> count(pg, slot.current(), slot.moving())));
     }
 
     ToLongFunction<PgId> slotBytes() { return sizes.slotBytes(); }
 
-    /** As {@link TargetPlanner#target}. */
-    Optional<DiskId> take(PgRow pg, int slot) { return taken(pg, best(pg, slot)); }
+    SpreadBounds bounds() { return bounds; }
 
-    /** The same for shards that can stay where they are. */
-    Optional<DiskId> takeWithRoom(PgRow pg, int slot) {
-        return takenIfItFits(pg, best(pg, slot));
+    /** As {@link TargetPlanner#target}. */
+    Optional<DiskId> take(PgRow pg, int slot) {
+        return taken(pg, TargetPlanner.target(bounds, pg, slot, slots, disk -> hasRoom(disk, pg)));
     }
 
-    boolean takeIfItFits(SlotMove move) { return map.pg(move.pg()).flatMap(pg -> takenIfItFits(pg, Optional.of(move.to()))).isPresent(); }
+    /** As {@link TargetPlanner#targetWithRoom}. */
+    Optional<DiskId> takeWithRoom(PgRow pg, int slot) {
+        return taken(pg, TargetPlanner.targetWithRoom(bounds, pg, slot, slots, disk -> hasRoom(disk, pg)));
+    }
+
+    boolean takeIfItFits(SlotMove move) {
+        return map.pg(move.pg()).flatMap(pg -> taken(pg, map.disk(move.to()).filter(disk -> hasRoom(disk, pg)).map(DiskRow::id)))
+                .isPresent();
+    }
 
     /** As {@link TargetPlanner#furtherApart}, for a group that is empty. */
     Optional<DiskId> takeFurtherApart(PgRow pg, int slot) {
-        return taken(pg, TargetPlanner.furtherApart(map, pg, slot, slots));
-    }
-
-    private Optional<DiskId> best(PgRow pg, int slot) { return TargetPlanner.target(map, pg, slot, slots, disk -> hasRoom(disk, pg)); }
-
-    private Optional<DiskId> takenIfItFits(PgRow pg, Optional<DiskId> target) {
-        return taken(pg, target.flatMap(map::disk).filter(disk -> hasRoom(disk, pg)).map(DiskRow::id));
+        return taken(pg, TargetPlanner.furtherApart(bounds, pg, slot, slots));
     }
 
     private boolean hasRoom(DiskRow disk, PgRow pg) {

@@ -92,6 +92,35 @@ class LargeMapPlanningTest {
         assertThat(waiting).as("a judgement of every disk for each group would be more than ten").isLessThan(7 * others);
     }
 
+    @Test
+    @DisplayName("S13: nor while all groups wait for the third of three racks")
+    void repairIsNotHeldUpByMisplacedGroups() {
+        ClusterMap away = twoRacksOfThree(DiskState.AWAY);
+        ClusterMap gone = twoRacksOfThree(DiskState.FAILED);
+        assertThat(look(twoRacksOfThree(DiskState.HEALTHY), false, WAIT)).hasSize(8);
+
+        long wellPlaced = 0;
+        long misplaced = 0;
+        for (int i = 0; i < 3; i++) {
+            wellPlaced += processorNanos(() -> assertThat(look(gone, false, WAIT)).isEmpty());
+            misplaced += processorNanos(() -> assertThat(look(away, false, WAIT)).isEmpty());
+        }
+
+        assertThat(misplaced).as("a judgement of every disk for each slot would be more than ten").isLessThan(7 * wellPlaced);
+    }
+
+    /** Each group has three shards in the first rack and three in the second. */
+    private static ClusterMap twoRacksOfThree(DiskState third) {
+        List<DiskRow> disks = IntStream.range(0, DISKS).mapToObj(number -> new DiskRow(new DiskId(7, number), osd(number % 24),
+                "/disk" + number, Incarnation.of(1, 1), number % 3 == 2 ? third : DiskState.HEALTHY, 4L << 40,
+                new FailureDomain("dc1", "rack" + number % 3, "host" + number % 24))).toList();
+        List<PgRow> groups = IntStream.rangeClosed(1, GROUPS).mapToObj(number -> new PgRow(new PgId(0, 1, number), CodingScheme.RS_4_2,
+                Epoch.of(1, 1), IntStream.of(0, 1, 3, 4, 6, 7).mapToObj(at -> Slot.of(new DiskId(7, (3 * number + at) % DISKS))).toList()))
+                .toList();
+        return new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9),
+                IntStream.range(0, 24).mapToObj(host -> new OsdRow(osd(host), "host" + host, OsdState.UP)).toList(), disks, groups);
+    }
+
     private static List<Command> look(ClusterMap map, boolean displaced, Duration steadyAfter) {
         return new MovePlanning(WAIT, WAIT, WAIT, steadyAfter, _ -> true).plan(map, _ -> List.of(new GroupLoss(0, 0, 0, 0, 10, 0, true)),
                 (_, _) -> false, new GoodMoves.Wishes(Set.of(), _ -> displaced), new MoveTargets.Sizes(DiskRow::capacityBytes, _ -> 1),
