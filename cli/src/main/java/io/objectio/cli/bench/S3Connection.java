@@ -1,5 +1,7 @@
 package io.objectio.cli.bench;
 
+import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import io.objectio.common.buffer.PageAligned;
 import io.objectio.common.time.Clock;
 import io.objectio.common.tls.ServerTrust;
@@ -21,6 +23,7 @@ import java.util.Optional;
 final class S3Connection implements AutoCloseable {
     private static final int BUFFER_BYTES = 256 << 10;
     private static final int MAX_ERROR_TEXT = 300;
+    private static final Pattern ERROR_FIELD = Pattern.compile("<(?:Code|Message)>([^<]*)");
 
     /** Gives the next piece of a request's body: the bytes from offset on, at most length of them. */
     interface Body {
@@ -32,7 +35,7 @@ final class S3Connection implements AutoCloseable {
         void accept(long offset, ByteBuffer piece);
     }
 
-    /** A response; length is what the head says, of HEAD too (-1: nothing); error has the beginning of the body where the status says that it failed. */
+    /** A response; length is what the head says, of HEAD too (-1: nothing); error says in one line why, where the status says that it failed. */
     record Response(int status, long length, String error) {
         boolean ok() { return status / 100 == 2; }
     }
@@ -147,7 +150,13 @@ final class S3Connection implements AutoCloseable {
         if (head.close) {
             close();
         }
-        return new Response(head.status, length, error.substring(0, Math.min(error.length(), MAX_ERROR_TEXT)));
+        return new Response(head.status, length, reason(error.substring(0, Math.min(error.length(), MAX_ERROR_TEXT))));
+    }
+
+    /** Code and message of an S3 error, which may be cut off; anything else, as a proxy's page, as it is. */
+    static String reason(String body) {
+        String fields = ERROR_FIELD.matcher(body).results().map(field -> field.group(1)).collect(Collectors.joining(": "));
+        return (fields.isEmpty() ? body : fields).strip().replaceAll("\\s+", " ");
     }
 
     private record Head(int status, long length, boolean close) {}

@@ -40,6 +40,13 @@ class S3ConnectionTest {
     }
 
     @Test
+    void anErrorIsToldInOneLineWithoutItsMarkup() {
+        assertThat(S3Connection.reason("<?xml version=\"1.0\"?>\n<Error><Code>SlowDown</Code><Message>Too many.</Message><RequestId>8F"))
+                .isEqualTo("SlowDown: Too many.");
+        assertThat(S3Connection.reason("Bad Gateway\r\nno upstream\n")).isEqualTo("Bad Gateway no upstream");
+    }
+
+    @Test
     @DisplayName("After a run of a minute the connection that was to clean up had been closed by the server, and the bench failed")
     void aConnectionThatRestedIsNotUsedAgain() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
