@@ -23,6 +23,7 @@ public final class ClusterMap {
     private final Map<PgId, PgRow> pgs;
     private final List<OsdRow> osdsById;
     private final List<DiskRow> disksById;
+    private final List<DiskRow> writableDisks;
     private final List<PgRow> pgsById;
     private final Set<PgId> full;
     private final List<PgRow> open;
@@ -40,6 +41,7 @@ public final class ClusterMap {
         this.pgs = pgs.stream().collect(Collectors.toUnmodifiableMap(PgRow::id, Function.identity()));
         this.osdsById = osds.stream().sorted(Comparator.comparing(OsdRow::id)).toList();
         this.disksById = disks.stream().sorted(Comparator.comparing(DiskRow::id)).toList();
+        this.writableDisks = disksById.stream().filter(disk -> writable(disk.id())).toList();
         this.pgsById = pgs.stream().sorted(Comparator.comparing(PgRow::id)).toList();
         this.full = Set.copyOf(full);
         this.open = full.isEmpty() ? pgsById : pgsById.stream().filter(pg -> !full.contains(pg.id())).toList();
@@ -52,6 +54,9 @@ public final class ClusterMap {
     public List<OsdRow> osds() { return osdsById; }
 
     public List<DiskRow> disks() { return disksById; }
+
+    /** Those that are {@link #writable}. */
+    public List<DiskRow> writableDisks() { return writableDisks; }
 
     public List<PgRow> pgs() { return pgsById; }
 

@@ -41,7 +41,7 @@ public final class DoubledGroups {
 
     /** Any one group of the placer tells: the seed decides which domains it takes, not how many. */
     private Optional<DomainLevel> widestLevelApart(CodingScheme scheme) {
-        List<DiskRow> writable = map.disks().stream().filter(disk -> map.writable(disk.id())).toList();
+        List<DiskRow> writable = map.writableDisks();
         if (writable.size() < scheme.shardCount()) {
             return Optional.empty();
         }

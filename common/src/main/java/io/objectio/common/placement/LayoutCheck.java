@@ -83,7 +83,7 @@ public final class LayoutCheck {
             }
         }
         int disks = (int) map.disks().stream().filter(disk -> lost.test(disk) && map.there(disk.id())).count();
-        return new Outcome(disks, unreadable.size(), inThem, worst, writable(after), scheme.ackShards());
+        return new Outcome(disks, unreadable.size(), inThem, worst, after.writableDisks().size(), scheme.ackShards());
     }
 
     /** For each level of domains the worst that can happen; the widest level first. */
@@ -108,14 +108,12 @@ public final class LayoutCheck {
 
     /** Could new groups be placed at all? Else why not, in numbers. */
     public Optional<String> obstacle() {
-        int disks = writable(map);
+        int disks = map.writableDisks().size();
         return disks >= scheme.shardCount()
                 ? Optional.empty()
                 : Optional.of("an object is " + scheme.k() + " data and " + scheme.m() + " parity shards on " + scheme.shardCount()
                         + " different disks, and only " + disks + " take shards now");
     }
-
-    private static int writable(ClusterMap map) { return (int) map.disks().stream().filter(disk -> map.writable(disk.id())).count(); }
 
     /** While a slot moves its shards are where it leaves: that disk keeps all of them until the end. */
     private static int shardsLeft(ClusterMap after, PgRow pg) {

@@ -52,7 +52,7 @@ public final class PgPlanner {
      */
     public static List<PgRow> plan(ClusterMap map, CodingScheme scheme, int generation, long firstNumber,
             ToLongFunction<DiskRow> room) {
-        List<DiskRow> writable = map.disks().stream().filter(disk -> map.writable(disk.id())).toList();
+        List<DiskRow> writable = map.writableDisks();
         List<PgRow> open = map.open().stream().filter(pg -> pg.scheme().equals(scheme)).toList();
         if (writable.size() >= scheme.shardCount()) {
             boolean most = map.pgs().size() >= GroupSize.MOST_GROUPS;

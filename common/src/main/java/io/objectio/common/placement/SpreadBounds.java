@@ -48,7 +48,7 @@ public final class SpreadBounds {
     List<DiskRow> takers(PgRow pg, int slot) {
         SpreadBound bound = of(pg.scheme());
         List<DiskRow> others = TargetPlanner.others(map, pg, slot);
-        return writable.computeIfAbsent(pg.scheme(), _ -> map.disks().stream().filter(disk -> map.writable(disk.id()))
+        return writable.computeIfAbsent(pg.scheme(), _ -> map.writableDisks().stream()
                 .collect(Collectors.groupingBy(disk -> bound.level().map(level -> level.of(disk)))).values())
                 .stream().filter(domain -> bound.allows(others, domain.getFirst())).flatMap(List::stream)
                 .filter(disk -> !pg.names(disk.id())).toList();

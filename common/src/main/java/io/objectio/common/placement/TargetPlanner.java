@@ -53,7 +53,7 @@ public final class TargetPlanner {
         ClusterMap map = bounds.map();
         List<DiskRow> within = bounds.takers(pg, slot);
         return within.isEmpty() && !map.there(pg.slots().get(slot).current())
-                ? map.disks().stream().filter(disk -> map.writable(disk.id()) && !pg.names(disk.id())).toList()
+                ? map.writableDisks().stream().filter(disk -> !pg.names(disk.id())).toList()
                 : within;
     }
 

@@ -321,7 +321,7 @@ final class BlobWriteMachine {
 
     private boolean diskToSpare(List<DiskId> used) {
         ClusterMap map = newestMap.get();
-        return map.disks().stream().map(DiskRow::id).anyMatch(disk -> map.writable(disk) && !used.contains(disk) && !health.suspect(disk));
+        return map.writableDisks().stream().map(DiskRow::id).anyMatch(disk -> !used.contains(disk) && !health.suspect(disk));
     }
 
     /** The blob goes on without this shard; if all of it is on its way it may still land. */

@@ -188,7 +188,7 @@ public final class PgChooser {
     }
 
     private Optional<Choice> within(SpreadBound bound, PgRow pg, ClusterMap map, Predicate<DiskId> usable) {
-        List<DiskRow> serving = map.disks().stream().filter(disk -> map.writable(disk.id()) && usable.test(disk.id())).toList();
+        List<DiskRow> serving = map.writableDisks().stream().filter(disk -> usable.test(disk.id())).toList();
         List<DiskId> own = pg.slots().stream().map(Slot::current).toList();
         List<DiskRow> used = new ArrayList<>(serving.stream().filter(disk -> own.contains(disk.id())).toList());
         Set<Integer> absent = new HashSet<>();

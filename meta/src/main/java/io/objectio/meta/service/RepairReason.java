@@ -55,7 +55,8 @@ final class RepairReason {
         return waiting > 0
                 ? noDisk(map, waiting, resting) + failed.map("; of the rest "::concat).orElse("")
                 : failed.orElse(
-                        "no disk can take what is missing (" + writable(map) + " disks take shards): delete objects, or add a disk");
+                        "no disk can take what is missing (" + map.writableDisks().size()
+                                + " disks take shards): delete objects, or add a disk");
     }
 
     /** Objects that have too few shards are in no queue, and are tried all the same. */
@@ -82,7 +83,7 @@ final class RepairReason {
     }
 
     private static String noDisk(ClusterMap map, long slots, Optional<MovePlanning.Resting> resting) {
-        long writable = writable(map);
+        long writable = map.writableDisks().size();
         return slots + " slots are on disks that are away or have failed" + (map.pgs().stream().allMatch(pg -> writable < pg.slots().size())
                 ? ", and only " + writable + " disks take shards: bring a disk back, replace it or add one"
                 : resting.map(why -> atRest(why, writable)).orElse(""));
@@ -98,6 +99,4 @@ final class RepairReason {
     }
 
     private static String seconds(Duration left) { return Durations.text(Duration.ofSeconds(Math.ceilDiv(left.toNanos(), 1_000_000_000))); }
-
-    private static long writable(ClusterMap map) { return map.disks().stream().filter(disk -> map.writable(disk.id())).count(); }
 }

@@ -88,7 +88,7 @@ public record Slots(int missing, int settled, List<At> elsewhere) {
     }
 
     private Stream<DiskRow> free(ClusterMap map, PgRow pg, int gone) {
-        return map.disks().stream().filter(disk -> map.writable(disk.id()) && IntStream.range(0, pg.slots().size())
+        return map.writableDisks().stream().filter(disk -> IntStream.range(0, pg.slots().size())
                 .noneMatch(index -> (gone >>> index & 1) == 0 && home(pg, index).equals(disk.id())));
     }
 

@@ -329,8 +329,7 @@ public final class RepairPlanner {
         BlobId id = blob.row().blob();
         // The disk that its slot leaves is kept for this very shard.
         Optional<DiskId> left = group.slots().get(index).previous().filter(disk -> !good && !holdsOther(blob, index, disk));
-        return map.disks().stream()
-                .filter(row -> map.writable(row.id()) && (!taken.contains(row.id()) || left.equals(Optional.of(row.id()))))
+        return map.writableDisks().stream().filter(row -> !taken.contains(row.id()) || left.equals(Optional.of(row.id())))
                 .min(Comparator.<DiskRow, Boolean>comparing(row -> !bound.allows(others, row))
                         .thenComparingInt(row -> onHost.getOrDefault(host(row), 0))
                         .thenComparingInt(row -> reluctance(map, row.id()))
