@@ -114,7 +114,7 @@ public final class RebalancePlanner {
             List<DiskRow> own = pg.slots().stream().flatMap(slot -> map.disk(slot.current()).stream()).filter(disk -> inService(map, disk))
                     .toList();
             if (shardBytes.applyAsLong(pg.id()) > 0 && !pg.moving() && own.size() == pg.slots().size()) {
-                own.stream().sorted(byFill().reversed())
+                own.stream().filter(from -> bounds.crowded(pg, own.indexOf(from), from.id())).sorted(byFill().reversed())
                         .flatMap(from -> furtherApart(pg, own.indexOf(from), from, allowed).stream()).findFirst()
                         .ifPresent(this::take);
             }

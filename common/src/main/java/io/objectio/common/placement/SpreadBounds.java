@@ -1,5 +1,6 @@
 package io.objectio.common.placement;
 
+import io.objectio.common.cluster.DomainLevel;
 import java.util.stream.Collectors;
 import java.util.Collection;
 import io.objectio.common.cluster.ClusterMap;
@@ -21,6 +22,7 @@ public final class SpreadBounds {
     /** Disks that take shards, by the domains in which the bound of a scheme binds. */
     private final Map<CodingScheme, Collection<List<DiskRow>>> writable = new HashMap<>();
     private final Set<FailureDomain> hosts = new HashSet<>();
+    private final Map<List<String>, FailureDomain> hostOfEachRack = new HashMap<>();
 
     public SpreadBounds(ClusterMap map) { this.map = map; }
 
@@ -58,9 +60,13 @@ public final class SpreadBounds {
     public boolean crowded(PgRow pg, int slot, DiskId on) {
         if (hosts.isEmpty()) {
             map.disks().forEach(disk -> hosts.add(disk.domain()));
+            map.disks().forEach(disk -> hostOfEachRack.put(DomainLevel.RACK.of(disk), disk.domain()));
         }
         List<DiskRow> others = TargetPlanner.others(map, pg, slot);
-        return map.disk(on).filter(disk -> hosts.stream().anyMatch(host -> TargetPlanner.lonelier(others, host, disk.domain())))
-                .isPresent();
+        return map.disk(on).map(DiskRow::domain).filter(here -> {
+            // For a shard that is alone on its host only racks and datacenters make a difference.
+            boolean alone = others.stream().noneMatch(other -> other.domain().equals(here));
+            return (alone ? hostOfEachRack.values() : hosts).stream().anyMatch(host -> TargetPlanner.lonelier(others, host, here));
+        }).isPresent();
     }
 }
