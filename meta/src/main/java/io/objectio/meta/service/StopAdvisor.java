@@ -47,7 +47,7 @@ record StopAdvisor(ClusterMap map, List<GroupStatus.Member> members, Set<String>
         ok &= meta.isEmpty() || withoutMembers(meta, effects);
         ok &= targets.stream().noneMatch(gateways::contains) || withoutGateways(targets, effects);
         if (!disksIn(targets).isEmpty()) {
-            effects.add("Gateways on a host are not looked at: name them too");
+            effects.add("Gateways there are not known, nor metadata nodes at an address that no OSD has: name them too");
         }
         return new StopCheck(String.join(", ", targets), String.join(", ", parts(targets)), ok, effects);
     }

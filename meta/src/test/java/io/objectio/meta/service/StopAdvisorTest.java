@@ -89,7 +89,7 @@ class StopAdvisorTest {
         assertThat(ofFour.effects()).containsExactly("Reads go on: up to 2 shards of an object would be missing, and no more could be lost",
                 "Writes go on: 6 disks would take shards, 5 are needed",
                 "Metadata goes on: 2 of 3 metadata nodes would be left, and a majority is 2; another one leads after a moment",
-                "Gateways on a host are not looked at: name them too");
+                "Gateways there are not known, nor metadata nodes at an address that no OSD has: name them too");
         hosts = 3;
         StopCheck ofThree = check("osd2");
         assertThat(ofThree.ok()).isFalse();
