@@ -19,4 +19,23 @@ public enum DomainLevel {
             case OSD -> List.of(domain.datacenter(), domain.rack(), domain.host(), disk.osd().name());
         };
     }
+
+    /** Do the two stand in one domain of this level? As {@link #of} says, but cheap enough to be asked of every disk for each blob. */
+    public boolean together(DiskRow one, DiskRow other) {
+        return sharedLevels(one, other) > ordinal();
+    }
+
+    /** At how many levels, from the widest on, the two stand together: 0 in different datacenters, 4 in one OSD. */
+    public static int sharedLevels(DiskRow one, DiskRow other) {
+        if (!one.domain().datacenter().equals(other.domain().datacenter())) {
+            return 0;
+        }
+        if (!one.domain().rack().equals(other.domain().rack())) {
+            return 1;
+        }
+        if (!one.domain().host().equals(other.domain().host())) {
+            return 2;
+        }
+        return one.osd().equals(other.osd()) ? 4 : 3;
+    }
 }

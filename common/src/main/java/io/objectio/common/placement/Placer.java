@@ -1,13 +1,14 @@
 package io.objectio.common.placement;
 
+import io.objectio.common.id.PgId;
+import java.util.stream.Collectors;
+import java.util.Set;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DomainLevel;
 import io.objectio.common.id.DiskId;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -25,6 +26,10 @@ import java.util.function.ToDoubleFunction;
  */
 public final class Placer {
     private static final double DRAW_STEPS = 0x1p53;
+    private static final int STAND_IN_SEEDS = 16;
+    /** In digits of twelve bits, by the number of levels that two disks share. */
+    private static final long[] NEIGHBOUR = {0, 0x001_000_000_000L, 0x001_001_000_000L, 0x001_001_001_000L, 0x001_001_001_001L};
+    private static final long BEYOND_BOUND = 0x001_000_000_000_000L;
 
     private Placer() {}
 
@@ -42,24 +47,54 @@ public final class Placer {
      */
     public static List<DiskId> place(List<DiskRow> candidates, List<DiskRow> required, SpreadBound bound, ToDoubleFunction<DiskRow> weight,
             long seed, int shards) {
-        Spread spread = new Spread(bound);
-        List<DiskId> chosen = new ArrayList<>();
-        for (DiskRow disk : required) {
-            spread.add(disk);
-            chosen.add(disk.id());
-        }
-        List<Draw> left = new ArrayList<>(candidates.stream().filter(disk -> !chosen.contains(disk.id()))
-                .map(disk -> new Draw(disk, score(seed, disk.id(), weight.applyAsDouble(disk)))).toList());
+        List<DiskRow> chosen = new ArrayList<>(required);
+        Set<DiskId> taken = required.stream().map(DiskRow::id).collect(Collectors.toSet());
+        List<DiskRow> left = candidates.stream().filter(disk -> !taken.contains(disk.id()))
+                .collect(Collectors.toCollection(ArrayList::new));
         if (left.size() + chosen.size() < shards) {
             throw new IllegalArgumentException(shards + " shards need as many disks, there are " + (left.size() + chosen.size()));
         }
         while (chosen.size() < shards) {
-            Draw next = left.stream().min(spread.order()).orElseThrow();
-            left.remove(next);
-            spread.add(next.disk());
-            chosen.add(next.disk().id());
+            DiskRow next = leastCrowded(left, chosen, bound).stream()
+                    .map(disk -> new Draw(disk, score(seed, disk.id(), weight.applyAsDouble(disk)))).min(Draw.BEST_FIRST).orElseThrow()
+                    .disk();
+            left.removeIf(disk -> disk.id().equals(next.id()));
+            chosen.add(next);
         }
-        return List.copyOf(chosen);
+        return chosen.stream().map(DiskRow::id).toList();
+    }
+
+    /**
+     * The seed for the stand-ins of a blob, by any number. A group has few of them: meta keeps a row of counts for each way in which its blobs lie, and
+     * the leader reads all those rows at each look.
+     */
+    public static long standInSeed(PgId group, long number) {
+        return group.value() * STAND_IN_SEEDS + Math.floorMod(number, STAND_IN_SEEDS);
+    }
+
+    private static List<DiskRow> leastCrowded(List<DiskRow> disks, List<DiskRow> chosen, SpreadBound bound) {
+        List<DiskRow> best = new ArrayList<>();
+        long least = Long.MAX_VALUE;
+        for (DiskRow disk : disks) {
+            long crowding = crowding(disk, chosen, bound);
+            if (crowding < least) {
+                least = crowding;
+                best.clear();
+            }
+            if (crowding == least) {
+                best.add(disk);
+            }
+        }
+        return best;
+    }
+
+    /** Five digits: whether the bound forbids the disk, and how many of the chosen ones are in its datacenter, rack, host and OSD. */
+    private static long crowding(DiskRow disk, List<DiskRow> chosen, SpreadBound bound) {
+        long crowding = bound.allows(chosen, disk) ? 0 : BEYOND_BOUND;
+        for (DiskRow other : chosen) {
+            crowding += NEIGHBOUR[DomainLevel.sharedLevels(disk, other)];
+        }
+        return crowding;
     }
 
     /** Larger is better; grows with the weight. StrictMath: the same bits on every machine. */
@@ -77,30 +112,8 @@ public final class Placer {
         return z ^ (z >>> 31);
     }
 
-    private record Draw(DiskRow disk, double score) {}
-
-    /** How many shards each domain has so far. */
-    private static final class Spread {
-        private final SpreadBound bound;
-        private final Map<List<String>, Integer> taken = new HashMap<>();
-
-        Spread(SpreadBound bound) { this.bound = bound; }
-
-        void add(DiskRow disk) {
-            for (DomainLevel level : DomainLevel.values()) {
-                taken.merge(level.of(disk), 1, Integer::sum);
-            }
-        }
-
-        Comparator<Draw> order() {
-            Comparator<Draw> order = Comparator.comparing(draw -> bound.level().isPresent()
-                    && count(draw, bound.level().get()) >= bound.most());
-            for (DomainLevel level : DomainLevel.values()) {
-                order = order.thenComparingInt(draw -> count(draw, level));
-            }
-            return order.thenComparing(Comparator.comparingDouble(Draw::score).reversed()).thenComparing(draw -> draw.disk().id());
-        }
-
-        private int count(Draw draw, DomainLevel level) { return taken.getOrDefault(level.of(draw.disk()), 0); }
+    private record Draw(DiskRow disk, double score) {
+        static final Comparator<Draw> BEST_FIRST = Comparator.comparingDouble(Draw::score).reversed()
+                .thenComparing(draw -> draw.disk().id());
     }
 }

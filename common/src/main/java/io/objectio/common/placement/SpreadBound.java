@@ -36,7 +36,14 @@ public record SpreadBound(Optional<DomainLevel> level, int most) {
 
     /** May the disk take one more shard, where the others are on those disks? */
     public boolean allows(Collection<DiskRow> others, DiskRow disk) {
-        return level.isEmpty() || others.stream().filter(other -> level.get().of(other).equals(level.get().of(disk))).count() < most;
+        if (level.isEmpty()) {
+            return true;
+        }
+        int there = 0;
+        for (DiskRow other : others) {
+            there += level.get().together(other, disk) ? 1 : 0;
+        }
+        return there < most;
     }
 
     /** How many shards on these disks would have to move for each domain to keep to it. */

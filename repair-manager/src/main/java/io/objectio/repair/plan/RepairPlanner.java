@@ -1,5 +1,6 @@
 package io.objectio.repair.plan;
 
+import io.objectio.common.placement.Placer;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -56,8 +57,6 @@ public final class RepairPlanner {
     private static final int SAME_SOURCES = 4096;
     /** Disks on which a MISSING shard is looked for in one attempt, beside its homes: a call names each of them for each blob. */
     private static final int MAX_SEARCHED = 128;
-    /** Of stand-ins for the blobs of a group: meta keeps a row of counts for each way in which they lie. */
-    private static final int DRAWS = 16;
     /** The same of FAILED disks, which are named for every blob of a move. */
     private static final int MAX_FAILED = 4;
 
@@ -333,7 +332,7 @@ public final class RepairPlanner {
                 .min(Comparator.<DiskRow, Boolean>comparing(row -> !bound.allows(others, row))
                         .thenComparingInt(row -> onHost.getOrDefault(host(row), 0))
                         .thenComparingInt(row -> reluctance(map, row.id()))
-                        .thenComparingLong(row -> lot(row.id(), group.id().value() * DRAWS + id.counter() % DRAWS)))
+                        .thenComparingLong(row -> lot(row.id(), Placer.standInSeed(group.id(), id.counter()))))
                 .filter(row -> !good || bound.allows(others, row)).map(DiskRow::id);
     }
 
