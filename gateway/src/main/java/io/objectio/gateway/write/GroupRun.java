@@ -1,13 +1,21 @@
 package io.objectio.gateway.write;
 
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.objectio.gateway.write.PgChooser.Choice;
+import io.objectio.gateway.cluster.DiskHealth;
+import io.objectio.common.id.DiskId;
+import io.objectio.common.cluster.Slot;
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.CodingScheme;
-import io.objectio.common.id.PgId;
 import io.objectio.protocol.osd.OsdRequest;
 import java.util.Optional;
 
 /**
  * Keeps small blobs that follow each other in one placement group. Their shards are neighbours in the logs then, and a rebuild, which goes group by group,
- * reads many with one request to the disk (decisions 0011, 0035). Any thread; a race makes a run a little longer or shorter.
+ * reads many with one request to the disk (decisions 0011, 0035). And the search for a group and for stand-ins, which looks at every disk while a rack is out, is made once for all of
+ * them. A run ends with its map, and when one of its disks falls ill or recovers. Any thread; a race makes a run a little longer or shorter.
  */
 final class GroupRun {
     /** Up to this length a blob of 4+2 has shards that are rebuilt many at a time. */
@@ -19,24 +27,42 @@ final class GroupRun {
     /** A run is at most one part in so many of the blobs before it: a few objects are spread over all disks, too. */
     private static final int SHARE = 64;
 
-    private Optional<PgId> group = Optional.empty();
+    /** unwell: those of the group's disks and the stand-ins that were suspect or slow. */
+    private record Begun(Choice choice, ClusterMap map, List<DiskId> unwell) {}
+
+    private Optional<Begun> begun = Optional.empty();
     private long blobs;
     private long endsAt;
     private long bytes;
 
-    /** Counts a blob; the group of the run, unless that has its length. */
-    synchronized Optional<PgId> next(long blobBytes) {
-        bytes += blobBytes;
-        return ++blobs < endsAt && bytes <= MAX_BYTES ? group : Optional.empty();
+    /** Counts a blob; the choice of the run, unless that is over. Never one that leaves a shard out or tries a suspect disk: the next may be better. */
+    Optional<Choice> next(long blobBytes, ClusterMap map, DiskHealth health) {
+        return count(blobBytes).filter(run -> run.map().equals(map) && run.unwell().equals(unwell(run.choice(), health))).map(Begun::choice)
+                .filter(choice -> choice.absent().isEmpty() && written(choice).noneMatch(health::suspect));
     }
 
-    /** Of the last run, which may be over. */
-    synchronized Optional<PgId> group() { return group; }
-
     /** The blob that was counted last is the first of a run. */
-    synchronized void begin(PgId in, long blobBytes) {
-        bytes = blobBytes;
-        group = Optional.of(in);
-        endsAt = blobs + Math.min(MAX_BLOBS, blobs / SHARE);
+    void begin(Choice choice, long blobBytes, ClusterMap map, DiskHealth health) {
+        Begun first = new Begun(choice, map, unwell(choice, health));
+        synchronized (this) {
+            begun = Optional.of(first);
+            bytes = blobBytes;
+            endsAt = blobs + Math.min(MAX_BLOBS, blobs / SHARE);
+        }
+    }
+
+    private synchronized Optional<Begun> count(long blobBytes) {
+        bytes += blobBytes;
+        return ++blobs < endsAt && bytes <= MAX_BYTES ? begun : Optional.empty();
+    }
+
+    private static List<DiskId> unwell(Choice choice, DiskHealth health) {
+        return Stream.concat(choice.pg().slots().stream().map(Slot::current), choice.standIns().values().stream())
+                .filter(disk -> health.suspect(disk) || health.slowToWrite(disk)).toList();
+    }
+
+    private static Stream<DiskId> written(Choice choice) {
+        List<Slot> slots = choice.pg().slots();
+        return IntStream.range(0, slots.size()).mapToObj(index -> choice.standIns().getOrDefault(index, slots.get(index).current()));
     }
 }

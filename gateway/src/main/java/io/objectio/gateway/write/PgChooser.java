@@ -1,19 +1,15 @@
 package io.objectio.gateway.write;
 
 import io.objectio.common.cluster.ClusterMap;
-import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.cluster.Writability;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.placement.DoubledGroups;
-import io.objectio.common.placement.Placer;
-import io.objectio.common.placement.SpreadBound;
 import io.objectio.common.time.RandomSource;
 import io.objectio.gateway.cluster.DiskHealth;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Takes the placement group for a blob: of the best class that has any, the less loaded of two at random. Load is the number of blobs that this
- * gateway is writing there. Small blobs stay with a group for a {@link GroupRun}, while all is well with it. Any thread.
+ * gateway is writing there. Small blobs stay with a choice for a {@link GroupRun}. Any thread.
  *
  * <p>Classes, best first: writable; writable but full; writable but {@link DoubledGroups doubled}; writable but moving; writable with one slot away (by the map, or by calls that failed or were late a
  * moment ago: that disk is not written then, another stands in if one is free); groups with more such slots, of which the map holds all but one for good, as when two hosts have just
@@ -61,17 +57,32 @@ public final class PgChooser {
     private static final int SILENT = 5;
     private static final int READ_ONLY = 6;
 
+    /** What is worked out once for a map. */
+    private record Known(ClusterMap map, DoubledGroups doubled, StandIns standIns) {}
+
     private final RandomSource random;
     private final GroupRun run = new GroupRun();
     private final ConcurrentHashMap<PgId, AtomicInteger> load = new ConcurrentHashMap<>();
-    private volatile Optional<DoubledGroups> ofLastMap = Optional.empty();
+    private volatile Optional<Known> ofLastMap = Optional.empty();
 
     public PgChooser(RandomSource random) { this.random = random; }
 
     /** Empty if no group that is allowed can take a blob now. The choice counts as load until {@link #done}. */
     public Optional<Choice> choose(ClusterMap map, DiskHealth health, long blobBytes, Predicate<PgRow> allowed) {
+        boolean small = blobBytes <= GroupRun.MAX_BLOB_BYTES;
+        Optional<Choice> choice = (small ? run.next(blobBytes, map, health) : Optional.<Choice>empty())
+                .filter(same -> allowed.test(same.pg()) && counter(same.pg().id()).get() < RUN_LOAD);
+        if (choice.isEmpty()) {
+            choice = best(map, health, allowed);
+            choice.filter(_ -> small).ifPresent(first -> run.begin(first, blobBytes, map, health));
+        }
+        choice.ifPresent(taken -> counter(taken.pg().id()).incrementAndGet());
+        return choice;
+    }
+
+    private Optional<Choice> best(ClusterMap map, DiskHealth health, Predicate<PgRow> allowed) {
         boolean many = map.open().size() > 2 * DRAWN;
-        List<List<Choice>> classes = judged(many ? drawnOpen(map) : map.open(), map, health, allowed);
+        List<List<Choice>> classes = judged(many ? drawn(map.open()).toList() : map.open(), map, health, allowed);
         if (many && classes.get(WELL).size() < 2) {
             classes = judged(map.open(), map, health, allowed);
         }
@@ -80,23 +91,12 @@ public final class PgChooser {
         }
         for (int i = 0; i < classes.size(); i++) {
             if (!classes.get(i).isEmpty()) {
-                Choice taken = i == WELL && blobBytes <= GroupRun.MAX_BLOB_BYTES
-                        ? inRun(classes.get(i), blobBytes)
-                        : lessLoaded(classes.get(i));
-                Choice served = i < ONE_AWAY ? taken : withStandIns(taken, map, health);
-                if (i == READ_ONLY && served.standIns().isEmpty()) {
-                    return Optional.empty();
-                }
-                counter(taken.pg().id()).incrementAndGet();
-                return Optional.of(served);
+                Choice taken = lessLoaded(classes.get(i));
+                Choice served = i < ONE_AWAY ? taken : known(map).standIns().added(taken, health);
+                return i == READ_ONLY && served.standIns().isEmpty() ? Optional.empty() : Optional.of(served);
             }
         }
         return Optional.empty();
-    }
-
-    /** Some at random that are not full, and that of the run. */
-    private List<PgRow> drawnOpen(ClusterMap map) {
-        return Stream.concat(run.group().flatMap(map::pg).stream(), drawn(map.open())).toList();
     }
 
     private Stream<PgRow> drawn(List<PgRow> groups) {
@@ -143,14 +143,14 @@ public final class PgChooser {
             moving |= slot.moving();
             if (!map.writable(disk)) {
                 away.add(i);
-            } else if (!serves(disk, health)) {
+            } else if (health.suspect(disk) || health.slowToWrite(disk)) {
                 suspect.add(i);
             }
         }
         if (map.writability(pg) == Writability.READ_ONLY) {
             classes.get(READ_ONLY).add(new Choice(pg, away));
         } else if (away.isEmpty() && suspect.isEmpty()) {
-            classes.get(moving ? MOVING : doubled(map).contains(pg) ? DOUBLED : map.full().contains(pg.id()) ? FULL : WELL)
+            classes.get(moving ? MOVING : known(map).doubled().contains(pg) ? DOUBLED : map.full().contains(pg.id()) ? FULL : WELL)
                     .add(new Choice(pg, Set.of()));
         } else if (away.size() + suspect.size() == 1 && pg.scheme().m() > 1) {
             classes.get(ONE_AWAY).add(new Choice(pg, away.isEmpty() ? suspect : away));
@@ -159,68 +159,12 @@ public final class PgChooser {
         }
     }
 
-    private DoubledGroups doubled(ClusterMap map) {
+    private Known known(ClusterMap map) {
         return ofLastMap.filter(last -> last.map().equals(map)).orElseGet(() -> {
-            DoubledGroups anew = new DoubledGroups(map);
+            Known anew = new Known(map, new DoubledGroups(map), new StandIns(map, random));
             ofLastMap = Optional.of(anew);
             return anew;
         });
-    }
-
-    private static boolean serves(DiskId disk, DiskHealth health) { return !health.suspect(disk) && !health.slowToWrite(disk); }
-
-    /**
-    * Other disks for the slots whose own do not serve; the choice as it is where that does not make k+1. Rather than no write at all, a failure domain takes one shard
-    * beyond its bound: as with a blob of k+1, it cannot be spared until repair has brought the shards home (decision 0038).
-    */
-    private Choice withStandIns(Choice choice, ClusterMap map, DiskHealth health) {
-        PgRow pg = choice.pg();
-        SpreadBound bound = SpreadBound.of(map.disks(), pg.scheme());
-        long answering = pg.slots().stream().map(Slot::current).filter(disk -> map.writable(disk) && !health.suspect(disk)).count();
-        Optional<Choice> best = within(bound, pg, map, disk -> serves(disk, health));
-        if (answering >= pg.scheme().ackShards()) {
-            return best.orElse(choice);
-        }
-        // A slow disk is better than a crowded host, and both are better than no write.
-        return best.or(() -> within(bound, pg, map, disk -> !health.suspect(disk)))
-                .or(() -> within(bound.loosened(), pg, map, disk -> serves(disk, health)))
-                .or(() -> within(bound.loosened(), pg, map, disk -> !health.suspect(disk))).orElse(choice);
-    }
-
-    private Optional<Choice> within(SpreadBound bound, PgRow pg, ClusterMap map, Predicate<DiskId> usable) {
-        List<DiskRow> serving = map.writableDisks().stream().filter(disk -> usable.test(disk.id())).toList();
-        List<DiskId> own = pg.slots().stream().map(Slot::current).toList();
-        List<DiskRow> used = new ArrayList<>(serving.stream().filter(disk -> own.contains(disk.id())).toList());
-        Set<Integer> absent = new HashSet<>();
-        Map<Integer, DiskId> standIns = new HashMap<>();
-        for (int i = 0; i < own.size(); i++) {
-            DiskId disk = own.get(i);
-            if (used.stream().anyMatch(row -> row.id().equals(disk))) {
-                continue;
-            }
-            List<DiskRow> free = serving.stream().filter(row -> !pg.names(row.id()) && !used.contains(row) && bound.allows(used, row))
-                    .toList();
-            if (free.isEmpty()) {
-                absent.add(i);
-            } else {
-                DiskId standIn = Placer.place(free, used, bound, _ -> 1, random.nextLong(), used.size() + 1).getLast();
-                used.add(map.disk(standIn).orElseThrow());
-                standIns.put(i, standIn);
-            }
-        }
-        return used.size() < pg.scheme().ackShards() ? Optional.empty() : Optional.of(new Choice(pg, absent, standIns));
-    }
-
-    private Choice inRun(List<Choice> candidates, long blobBytes) {
-        Optional<PgId> same = run.next(blobBytes).filter(pg -> counter(pg).get() < RUN_LOAD);
-        for (Choice candidate : candidates) {
-            if (same.isPresent() && candidate.pg().id().equals(same.get())) {
-                return candidate;
-            }
-        }
-        Choice first = lessLoaded(candidates);
-        run.begin(first.pg().id(), blobBytes);
-        return first;
     }
 
     private Choice lessLoaded(List<Choice> candidates) {

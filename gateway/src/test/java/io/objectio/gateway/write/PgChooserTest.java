@@ -1,5 +1,6 @@
 package io.objectio.gateway.write;
 
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
@@ -37,11 +38,7 @@ class PgChooserTest {
 
     /** The groups of blobs that are written one after another. */
     private List<PgId> written(int blobs, long bytes) {
-        return IntStream.range(0, blobs).mapToObj(_ -> {
-            PgId pg = chooser.choose(EIGHT, health, bytes, _ -> true).orElseThrow().pg().id();
-            chooser.done(pg);
-            return pg;
-        }).toList();
+        return IntStream.range(0, blobs).mapToObj(_ -> writeOne(EIGHT, bytes, _ -> true).pg().id()).toList();
     }
 
     private static long changes(List<PgId> groups) {
@@ -82,11 +79,8 @@ class PgChooserTest {
     void judgesFewOfManyGroupsAndKeepsItsRuns() {
         ClusterMap map = TestCluster.map(60, 2000, CodingScheme.RS_4_2);
         AtomicLong judged = new AtomicLong();
-        List<PgId> groups = IntStream.range(0, 10_000).mapToObj(_ -> {
-            PgId pg = chooser.choose(map, health, SMALL, _ -> judged.incrementAndGet() > 0).orElseThrow().pg().id();
-            chooser.done(pg);
-            return pg;
-        }).toList();
+        List<PgId> groups = IntStream.range(0, 10_000).mapToObj(_ -> writeOne(map, SMALL, _ -> judged.incrementAndGet() > 0).pg().id())
+                .toList();
 
         assertThat(judged.get() / groups.size()).isLessThan(40);
         assertThat(changes(groups.subList(5000, 10_000))).isBetween(60L, 80L);
@@ -259,6 +253,69 @@ class PgChooserTest {
         for (int i = 0; i < 50; i++) {
             assertThat(choose(hosts(3)).standIns().values()).map(disk -> disk.low() % 3).containsExactlyInAnyOrder(0L, 2L);
         }
+    }
+
+    /** Three racks of a hundred disks, the first of them silent. */
+    private ClusterMap withoutOneOfThreeRacks(int groups) {
+        ClusterMap map = TestCluster.map(300, groups, CodingScheme.RS_4_2).withDisks(disk -> new DiskRow(disk.id(), disk.osd(), disk.path(),
+                disk.incarnation(), disk.state(), disk.capacityBytes(),
+                new FailureDomain("dc1", "rack" + disk.id().low() % 3, "host" + disk.id().low() % 30)));
+        map.disks().stream().filter(disk -> disk.domain().rack().equals("rack0")).forEach(disk -> health.suspect(disk.id(), "test"));
+        return map;
+    }
+
+    private PgChooser.Choice writeOne(ClusterMap map, long bytes, Predicate<PgRow> allowed) {
+        PgChooser.Choice choice = chooser.choose(map, health, bytes, allowed).orElseThrow();
+        chooser.done(choice.pg().id());
+        return choice;
+    }
+
+    @Test
+    @DisplayName("R11: however many disks could stand in, the blobs of a group lie in few ways, each of which costs the leader a row")
+    void blobsOfAGroupShareTheirStandIns() {
+        ClusterMap map = withoutOneOfThreeRacks(1);
+
+        assertThat(IntStream.range(0, 300).mapToObj(_ -> writeOne(map, 8 << 20, _ -> true).standIns()).distinct()).hasSizeBetween(8, 16);
+    }
+
+    @Test
+    @DisplayName("R11: while a rack is silent, not every small blob pays for a look at all groups and disks")
+    void runGoesOnWithStandIns() {
+        ClusterMap map = withoutOneOfThreeRacks(200);
+        List<PgId> _ = written(5000, SMALL);
+        AtomicLong judged = new AtomicLong();
+
+        for (int blob = 0; blob < 1000; blob++) {
+            assertThat(writeOne(map, SMALL, _ -> judged.incrementAndGet() > 0).standIns()).hasSize(2);
+        }
+
+        assertThat(judged.get() / 1000).isLessThan(10);
+    }
+
+    @Test
+    void runWithStandInsEndsWhenOneOfThemFailsOrADiskIsBack() {
+        ClusterMap map = TestCluster.map(9, 1, CodingScheme.RS_4_2);
+        List<PgId> _ = written(5000, SMALL);
+        health.silent.add(TestCluster.disk(3));
+        List<DiskId> failed = List.copyOf(writeOne(map, SMALL, _ -> true).standIns().values());
+
+        health.silent.addAll(failed);
+        assertThat(writeOne(map, SMALL, _ -> true).standIns().values()).hasSize(1).doesNotContainAnyElementsOf(failed);
+
+        health.silent.clear();
+        assertThat(writeOne(map, SMALL, _ -> true).standIns()).isEmpty();
+    }
+
+    @Test
+    void noRunKeepsBlobsAtFiveShardsOnceADiskCanStandIn() {
+        ClusterMap map = TestCluster.map(7, 1, CodingScheme.RS_4_2);
+        List<PgId> _ = written(5000, SMALL);
+        health.silent.addAll(List.of(TestCluster.disk(3), TestCluster.disk(7)));
+        assertThat(writeOne(map, SMALL, _ -> true).absent()).hasSize(1);
+
+        health.silent.remove(TestCluster.disk(7));
+
+        assertThat(writeOne(map, SMALL, _ -> true).absent()).isEmpty();
     }
 
     @Test
