@@ -20,13 +20,19 @@ public final class ClusterMap {
     private final Epoch epoch;
     private final Map<OsdId, OsdRow> osds;
     private final Map<DiskId, DiskRow> disks;
-    private final Map<PgId, PgRow> pgs;
     private final List<OsdRow> osdsById;
     private final List<DiskRow> disksById;
     private final List<DiskRow> writableDisks;
-    private final List<PgRow> pgsById;
-    private final Set<PgId> full;
-    private final List<PgRow> open;
+    private final Groups groups;
+
+    /** They are many, and are shared by the maps of {@link #withDisks}. */
+    private record Groups(Map<PgId, PgRow> byId, List<PgRow> inOrder, Set<PgId> full, List<PgRow> open) {
+        static Groups of(List<PgRow> pgs, Set<PgId> full) {
+            List<PgRow> inOrder = pgs.stream().sorted(Comparator.comparing(PgRow::id)).toList();
+            return new Groups(pgs.stream().collect(Collectors.toUnmodifiableMap(PgRow::id, Function.identity())), inOrder, Set.copyOf(full),
+                    full.isEmpty() ? inOrder : inOrder.stream().filter(pg -> !full.contains(pg.id())).toList());
+        }
+    }
 
     /** None of the groups is full. */
     public ClusterMap(ClusterId cluster, Epoch epoch, List<OsdRow> osds, List<DiskRow> disks, List<PgRow> pgs) {
@@ -34,17 +40,18 @@ public final class ClusterMap {
     }
 
     public ClusterMap(ClusterId cluster, Epoch epoch, List<OsdRow> osds, List<DiskRow> disks, List<PgRow> pgs, Set<PgId> full) {
+        this(cluster, epoch, osds, disks, Groups.of(pgs, full));
+    }
+
+    private ClusterMap(ClusterId cluster, Epoch epoch, List<OsdRow> osds, List<DiskRow> disks, Groups groups) {
         this.cluster = cluster;
         this.epoch = epoch;
         this.osds = osds.stream().collect(Collectors.toUnmodifiableMap(OsdRow::id, Function.identity()));
         this.disks = disks.stream().collect(Collectors.toUnmodifiableMap(DiskRow::id, Function.identity()));
-        this.pgs = pgs.stream().collect(Collectors.toUnmodifiableMap(PgRow::id, Function.identity()));
         this.osdsById = osds.stream().sorted(Comparator.comparing(OsdRow::id)).toList();
         this.disksById = disks.stream().sorted(Comparator.comparing(DiskRow::id)).toList();
         this.writableDisks = disksById.stream().filter(disk -> writable(disk.id())).toList();
-        this.pgsById = pgs.stream().sorted(Comparator.comparing(PgRow::id)).toList();
-        this.full = Set.copyOf(full);
-        this.open = full.isEmpty() ? pgsById : pgsById.stream().filter(pg -> !full.contains(pg.id())).toList();
+        this.groups = groups;
     }
 
     public ClusterId cluster() { return cluster; }
@@ -58,19 +65,19 @@ public final class ClusterMap {
     /** Those that are {@link #writable}. */
     public List<DiskRow> writableDisks() { return writableDisks; }
 
-    public List<PgRow> pgs() { return pgsById; }
+    public List<PgRow> pgs() { return groups.inOrder(); }
 
     /** Groups that get new blobs only where no other will do. */
-    public Set<PgId> full() { return full; }
+    public Set<PgId> full() { return groups.full(); }
 
     /** The others. */
-    public List<PgRow> open() { return open; }
+    public List<PgRow> open() { return groups.open(); }
 
     public Optional<OsdRow> osd(OsdId id) { return Optional.ofNullable(osds.get(id)); }
 
     public Optional<DiskRow> disk(DiskId id) { return Optional.ofNullable(disks.get(id)); }
 
-    public Optional<PgRow> pg(PgId id) { return Optional.ofNullable(pgs.get(id)); }
+    public Optional<PgRow> pg(PgId id) { return Optional.ofNullable(groups.byId().get(id)); }
 
     /** Is the disk there for new shards: known, in a writable state, on an OSD that is UP? */
     public boolean writable(DiskId id) {
@@ -92,7 +99,7 @@ public final class ClusterMap {
 
     /** What if: the same map with disks as the function makes them. */
     public ClusterMap withDisks(UnaryOperator<DiskRow> change) {
-        return new ClusterMap(cluster, epoch, osds(), disks().stream().map(change).toList(), pgs(), full);
+        return new ClusterMap(cluster, epoch, osds(), disks().stream().map(change).toList(), groups);
     }
 
     public Writability writability(PgRow pg) {

@@ -1,5 +1,6 @@
 package io.objectio.common.cluster;
 
+import java.util.stream.Stream;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
@@ -24,7 +25,17 @@ public record PgRow(PgId id, CodingScheme scheme, Epoch epoch, List<Slot> slots)
 
     /** Is the disk a place of any slot, now or before a move? */
     public boolean names(DiskId disk) {
-        return slots.stream().anyMatch(slot -> slot.names(disk));
+        for (Slot slot : slots) {
+            if (slot.names(disk)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** All that it {@link #names}. */
+    public Stream<DiskId> disks() {
+        return slots.stream().flatMap(slot -> Stream.concat(Stream.of(slot.current()), slot.previous().stream()));
     }
 
     /** The row with one slot replaced, under that epoch. */

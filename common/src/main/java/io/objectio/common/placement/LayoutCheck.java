@@ -1,5 +1,11 @@
 package io.objectio.common.placement;
 
+import io.objectio.common.id.DiskId;
+import java.util.stream.Stream;
+import java.util.IdentityHashMap;
+import java.util.HashMap;
+import java.util.Collections;
+import java.util.ArrayList;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -28,22 +34,29 @@ import java.util.function.ToLongFunction;
 public final class LayoutCheck {
     private final ClusterMap map;
     private final CodingScheme scheme;
-    private final List<Holding> holdings;
+    private final Map<DiskId, List<Holding>> onDisk = new HashMap<>();
+    /** What counts whichever disks are lost: those that are unreadable already, and one of the worst. */
+    private final List<Holding> worstNow;
 
-    /** Objects whose shards lie in the same places. shardsLeft: with the disks as a map has them. */
-    public record Holding(PgRow pg, long objects, ToIntFunction<ClusterMap> shardsLeft) {}
+    /** Objects whose shards lie in the same places. shardsLeft: with the disks as a map has them, of which only these matter. */
+    public record Holding(PgRow pg, long objects, List<DiskId> disks, ToIntFunction<ClusterMap> shardsLeft) {}
 
     /** Of the shards as they lie. */
     public LayoutCheck(ClusterMap map, CodingScheme scheme, List<Holding> holdings) {
         this.map = map;
         this.scheme = scheme;
-        this.holdings = holdings.stream().filter(holding -> holding.objects() > 0).toList();
+        List<Holding> held = holdings.stream().filter(holding -> holding.objects() > 0).toList();
+        held.forEach(holding -> holding.disks().forEach(disk -> onDisk.computeIfAbsent(disk, _ -> new ArrayList<>()).add(holding)));
+        this.worstNow = Stream.concat(held.stream().filter(holding -> holding.shardsLeft().applyAsInt(map) < holding.pg().scheme().k()),
+                held.stream().min(Comparator.comparingInt(holding -> holding.shardsLeft().applyAsInt(map))).stream()).toList();
     }
 
     /** As if every shard were where its group says. objects: how many a group has; one without any cannot lose them. */
     public LayoutCheck(ClusterMap map, CodingScheme scheme, ToLongFunction<PgId> objects) {
         this(map, scheme,
-                map.pgs().stream().map(pg -> new Holding(pg, objects.applyAsLong(pg.id()), after -> shardsLeft(after, pg))).toList());
+                map.pgs().stream()
+                        .map(pg -> new Holding(pg, objects.applyAsLong(pg.id()), pg.disks().toList(), after -> shardsLeft(after, pg)))
+                        .toList());
     }
 
     /**
@@ -74,7 +87,10 @@ public final class LayoutCheck {
         Set<PgId> unreadable = new HashSet<>();
         long inThem = 0;
         int worst = scheme.shardCount();
-        for (Holding holding : holdings) {
+        Set<Holding> concerned = Collections.newSetFromMap(new IdentityHashMap<>());
+        concerned.addAll(worstNow);
+        map.disks().stream().filter(lost).forEach(disk -> concerned.addAll(onDisk.getOrDefault(disk.id(), List.of())));
+        for (Holding holding : concerned) {
             int left = holding.shardsLeft().applyAsInt(after);
             worst = Math.min(worst, left);
             if (left < holding.pg().scheme().k()) {

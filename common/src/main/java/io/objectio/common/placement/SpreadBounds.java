@@ -1,5 +1,6 @@
 package io.objectio.common.placement;
 
+import java.util.stream.Stream;
 import io.objectio.common.cluster.DomainLevel;
 import java.util.stream.Collectors;
 import java.util.Collection;
@@ -46,14 +47,18 @@ public final class SpreadBounds {
         return map.writable(disk) && !pg.names(disk) && !misplaced(pg, slot, disk);
     }
 
-    /** All disks that {@link #mayTake} it, in no order. A domain is judged once, not each of its disks. */
+    /** All disks that {@link #mayTake} it, in no order. */
     List<DiskRow> takers(PgRow pg, int slot) {
+        return takers(pg, TargetPlanner.others(map, pg, slot)).toList();
+    }
+
+    /** The same for a shard of one blob, whose others are on those disks. A domain is judged once, not each of its disks. */
+    public Stream<DiskRow> takers(PgRow pg, List<DiskRow> others) {
         SpreadBound bound = of(pg.scheme());
-        List<DiskRow> others = TargetPlanner.others(map, pg, slot);
         return writable.computeIfAbsent(pg.scheme(), _ -> map.writableDisks().stream()
                 .collect(Collectors.groupingBy(disk -> bound.level().map(level -> level.of(disk)))).values())
                 .stream().filter(domain -> bound.allows(others, domain.getFirst())).flatMap(List::stream)
-                .filter(disk -> !pg.names(disk.id())).toList();
+                .filter(disk -> !pg.names(disk.id()));
     }
 
     /** Is there any host on which the shard would stand {@link TargetPlanner#furtherApart}? Mostly none, which is found out without a look at the disks. */

@@ -1,5 +1,10 @@
 package io.objectio.common.placement;
 
+import io.objectio.common.cluster.DiskRow;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.function.Predicate;
+import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
@@ -70,6 +75,32 @@ class LayoutCheckTest {
     void saysWhyNothingCanBePlaced() {
         assertThat(check(Topology.hosts(2, 3)).obstacle())
                 .hasValueSatisfying(why -> assertThat(why).contains("on 6 different disks, and only 5"));
+    }
+
+    @Test
+    void whatIsLostAlreadyCountsThoughTheNextLossDoesNotTouchIt() {
+        ClusterMap whole = Topology.hosts(4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4).map();
+        for (int seed = 0; seed < 100; seed++) {
+            Random random = new Random(seed);
+            ClusterMap map = whole.withDisks(disk -> random.nextInt(6) == 0 ? disk.withState(DiskState.AWAY) : disk);
+            Predicate<DiskRow> lost = Topology.host(1 + random.nextInt(12));
+
+            Outcome atOnce = check(whole).without(lost.or(disk -> !map.there(disk.id())));
+
+            assertThat(check(map).without(lost)).as("seed " + seed).usingRecursiveComparison().ignoringFields("disks").isEqualTo(atOnce);
+        }
+    }
+
+    @Test
+    void objectsAreJudgedForTheHostsThatHaveThemAndNotForAll() {
+        ClusterMap map = Topology.hosts(IntStream.generate(() -> 2).limit(100).toArray()).map();
+        AtomicLong judged = new AtomicLong();
+        LayoutCheck check = new LayoutCheck(map, Topology.SCHEME, map.pgs().stream()
+                .map(pg -> new LayoutCheck.Holding(pg, 1, pg.disks().toList(), _ -> judged.incrementAndGet() > 0 ? 6 : 0)).toList());
+
+        assertThat(check.levels()).hasSize(4);
+
+        assertThat(judged.get() / map.pgs().size()).as("each of 100 hosts and 100 OSDs would be 200").isLessThan(25);
     }
 
     @Test

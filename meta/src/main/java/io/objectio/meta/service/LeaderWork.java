@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.common.ops.LimitedLog;
 import java.util.function.Function;
 import java.time.Duration;
@@ -158,7 +159,8 @@ final class LeaderWork {
             }
             if (heartbeats.heardOfAll(map.osds())) {
                 planning.plan(map, reader).ifPresent(commands::add);
-                List<Command> moving = moves.plan(map, pg -> reader.losses(map, pg), reader::moveComplete,
+                SpreadBounds bounds = new SpreadBounds(map);
+                List<Command> moving = moves.plan(map, pg -> reader.losses(bounds, pg), reader::moveComplete,
                         GoodMoves.Wishes.of(reader),
                         new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), reader.slotBytes(map)),
                         reader.removalStopped().isEmpty(), now);

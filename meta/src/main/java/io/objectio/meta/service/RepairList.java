@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
@@ -92,13 +93,14 @@ final class RepairList {
     /** A row for each group that lacks shards of slots which do not move: there is no task for these yet. */
     private static List<Repair> withoutADisk(MetaReader reader, ClusterMap map) {
         List<Repair> waiting = new ArrayList<>();
+        SpreadBounds bounds = new SpreadBounds(map);
         for (PgRow pg : map.pgs()) {
             List<String> slots = IntStream.range(0, pg.slots().size()).filter(index -> !map.there(pg.slots().get(index).current()))
                     .mapToObj(index -> Integer.toString(index + 1)).toList();
             int m = pg.scheme().m();
             List<GroupLoss> losses = slots.isEmpty() || RepairOrder.moving(pg)
                     ? List.of()
-                    : reader.losses(map, pg).stream()
+                    : reader.losses(bounds, pg).stream()
                             .filter(loss -> loss.gone() > 0 && loss.gone() <= m && loss.pairs() > 0 && !loss.exceptions()).toList();
             losses.stream().mapToInt(GroupLoss::gone).max()
                     .ifPresent(gone -> waiting.add(new Repair(RepairState.WAITING, "move", pg.id(), Optional.empty(),

@@ -156,8 +156,12 @@ public final class MetaReader implements AutoCloseable {
 
     /** What the blobs of a group lack, judged by the disks as this map has them. */
     public List<GroupLoss> losses(ClusterMap map, PgRow pg) {
-        SpreadBounds bounds = new SpreadBounds(map);
-        return CountCatalog.losses(view, pg.id()).stream().map(loss -> loss.judged(map, bounds, pg)).toList();
+        return losses(new SpreadBounds(map), pg);
+    }
+
+    /** The same, for who asks about many groups of a map. */
+    public List<GroupLoss> losses(SpreadBounds bounds, PgRow pg) {
+        return CountCatalog.losses(view, pg.id()).stream().map(loss -> loss.judged(bounds.map(), bounds, pg)).toList();
     }
 
     /** The same of all groups that have blobs. */

@@ -62,7 +62,8 @@ public final class ShardSpread {
         List<LayoutCheck.Holding> holdings = new ArrayList<>();
         objects.forEach((alike, count) -> {
             PgRow pg = group(alike.pg());
-            holdings.add(new LayoutCheck.Holding(pg, count, after -> pg.slots().size() - Integer.bitCount(alike.slots().gone(after, pg))));
+            holdings.add(new LayoutCheck.Holding(pg, count, alike.slots().disks(pg),
+                    after -> pg.slots().size() - Integer.bitCount(alike.slots().gone(after, pg))));
         });
         return holdings;
     }

@@ -8,7 +8,6 @@ import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Incarnation;
-import io.objectio.common.placement.SpreadBound;
 import io.objectio.common.placement.SpreadBounds;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
 import io.objectio.protocol.wire.FieldReader;
@@ -83,21 +82,20 @@ public record Slots(int missing, int settled, List<At> elsewhere) {
         boolean due = gone != 0 || elsewhere.stream().anyMatch(at -> map.writable(pg.slots().get(at.slot()).current())
                 || map.disk(at.disk()).filter(disk -> disk.state() == DiskState.DRAINING).isPresent());
         return due
-                ? free(map, pg, gone).findAny().isPresent()
-                : elsewhere.stream().anyMatch(at -> canBeSpread(map, bounds.of(pg.scheme()), pg, at));
+                ? map.writableDisks().stream().anyMatch(disk -> free(pg, gone, disk))
+                : elsewhere.stream().anyMatch(at -> canBeSpread(map, bounds, pg, at));
     }
 
-    private Stream<DiskRow> free(ClusterMap map, PgRow pg, int gone) {
-        return map.writableDisks().stream().filter(disk -> IntStream.range(0, pg.slots().size())
-                .noneMatch(index -> (gone >>> index & 1) == 0 && home(pg, index).equals(disk.id())));
+    private boolean free(PgRow pg, int gone, DiskRow disk) {
+        return IntStream.range(0, pg.slots().size()).noneMatch(index -> (gone >>> index & 1) == 0 && home(pg, index).equals(disk.id()));
     }
 
     /** Has the failure domain of a stand-in more of the shards than can be spared, while another could take one? */
-    private boolean canBeSpread(ClusterMap map, SpreadBound bound, PgRow pg, At at) {
+    private boolean canBeSpread(ClusterMap map, SpreadBounds bounds, PgRow pg, At at) {
         List<DiskRow> others = IntStream.range(0, pg.slots().size()).filter(index -> index != at.slot())
                 .mapToObj(index -> map.disk(home(pg, index))).flatMap(Optional::stream).toList();
-        return map.disk(at.disk()).filter(disk -> !bound.allows(others, disk)).isPresent()
-                && free(map, pg, 0).anyMatch(disk -> !pg.names(disk.id()) && bound.allows(others, disk));
+        return map.disk(at.disk()).filter(disk -> !bounds.of(pg.scheme()).allows(others, disk)).isPresent()
+                && bounds.takers(pg, others).anyMatch(disk -> free(pg, 0, disk));
     }
 
     /** How many of the shards are on that disk and nowhere else yet: of a slot that moves from it, those that the new disk lacks. */
@@ -113,6 +111,11 @@ public record Slots(int missing, int settled, List<At> elsewhere) {
     DiskId home(PgRow pg, int index) {
         Slot slot = pg.slots().get(index);
         return elsewhere(index).map(At::disk).orElse(settled(index) ? slot.current() : slot.previous().orElse(slot.current()));
+    }
+
+    /** Every disk whose loss may change what is {@link #gone}. */
+    List<DiskId> disks(PgRow pg) {
+        return Stream.concat(pg.disks(), elsewhere.stream().map(At::disk)).toList();
     }
 
     Slots without(int slot) { return new Slots(missing | 1 << slot, settled, elsewhere); }

@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import static io.objectio.common.time.ProcessorTime.processorNanos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
@@ -20,7 +21,6 @@ import io.objectio.common.id.PgId;
 import io.objectio.common.placement.TargetPlanner;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.state.GroupLoss;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -125,11 +125,5 @@ class LargeMapPlanningTest {
         return new MovePlanning(WAIT, WAIT, WAIT, steadyAfter, _ -> true).plan(map, _ -> List.of(new GroupLoss(0, 0, 0, 0, 10, 0, true)),
                 (_, _) -> false, new GoodMoves.Wishes(Set.of(), _ -> displaced), new MoveTargets.Sizes(DiskRow::capacityBytes, _ -> 1),
                 true, 0);
-    }
-
-    private static long processorNanos(Runnable work) {
-        long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-        work.run();
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before;
     }
 }

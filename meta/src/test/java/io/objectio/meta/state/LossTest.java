@@ -1,5 +1,15 @@
 package io.objectio.meta.state;
 
+import io.objectio.common.cluster.OsdState;
+import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.cluster.Slot;
+import io.objectio.common.cluster.PgRow;
+import io.objectio.common.id.ClusterId;
+import io.objectio.common.id.Epoch;
+import io.objectio.common.id.CodingScheme;
+import io.objectio.common.id.OsdId;
+import java.util.stream.IntStream;
+import static io.objectio.common.time.ProcessorTime.processorNanos;
 import static io.objectio.meta.state.StateDriver.LIFE;
 import static io.objectio.meta.state.StateDriver.PG;
 import static io.objectio.meta.state.StateDriver.disk;
@@ -62,6 +72,32 @@ class LossTest {
 
         turn(8, DiskState.HEALTHY);
         assertThat(onThreeHosts().placeable()).isTrue();
+    }
+
+    @Test
+    @DisplayName("S13: while a rack of three is away, the leader does not ask every disk of the others whether it could take a stand-in")
+    void crowdedStandInsCostNoMoreInALargeCluster() {
+        long large = judgingCrowdedStandIns(3_000);
+        long small = judgingCrowdedStandIns(30);
+
+        assertThat(large).as("a hundred times the disks").isLessThan(10 * small);
+    }
+
+    /** Processor time, the least of some rounds. The first two slots are in the rack that is away, and their shards in the two others. */
+    private static long judgingCrowdedStandIns(int disks) {
+        OsdId osd = new OsdId("osd1");
+        PgRow pg = new PgRow(PG, CodingScheme.RS_4_2, Epoch.of(1, 1),
+                IntStream.of(3, 6, 1, 2, 4, 5).mapToObj(at -> Slot.of(disk(at))).toList());
+        ClusterMap map = new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 1), List.of(new OsdRow(osd, "host", OsdState.UP)),
+                IntStream.rangeClosed(1, disks).mapToObj(at -> new DiskRow(disk(at), osd, "/disk" + at, LIFE,
+                        at % 3 == 0 ? DiskState.AWAY : DiskState.HEALTHY, 1L << 40, new FailureDomain("dc1", "rack" + at % 3, "host")))
+                        .toList(),
+                List.of(pg));
+        SpreadBounds bounds = new SpreadBounds(map);
+        Loss loss = new Loss(PG, new Slots(0, 0, List.of(new Slots.At(0, disk(7), LIFE), new Slots.At(1, disk(8), LIFE))), BlobSum.NONE);
+        return IntStream.range(0, 10).mapToLong(_ -> processorNanos(
+                () -> assertThat(IntStream.range(0, 200).filter(_ -> loss.judged(map, bounds, pg).placeable())).isEmpty())).min()
+                .orElseThrow();
     }
 
     /** The shard is on disk 7, beside 3 and 4; disk 8 stands beside 1 and 2. */

@@ -34,6 +34,7 @@ class ShardSpreadTest extends SlotFixture {
         assertThat(spread(ShardSpread::misplacedShards)).isEqualTo(2);
         assertThat(unreadableWithout("host2")).isEqualTo(1);
         assertThat(unreadableWithout("host1")).isZero();
+        assertThat(List.of(B, C)).allMatch(standIn -> check().without(disk -> disk.id().equals(standIn)).shardsLeft() == 5);
 
         driver.submitWithout(placed(blob, A));
 
