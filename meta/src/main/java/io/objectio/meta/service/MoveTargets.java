@@ -39,6 +39,8 @@ final class MoveTargets {
     private final Map<DiskId, Integer> slots = new HashMap<>();
     /** The groups whose slots are on their way to a disk; all their bytes count, also those that have arrived. */
     private final Map<DiskId, List<PgId>> coming = new HashMap<>();
+    /** Their sum, once it was asked for: most rounds choose no disk, and one that does asks every disk for each slot. */
+    private final Map<DiskId, Long> comingBytes = new HashMap<>();
 
     MoveTargets(ClusterMap map, Sizes sizes) {
         this.map = map;
@@ -72,7 +74,8 @@ final class MoveTargets {
     }
 
     private boolean hasRoom(DiskRow disk, PgRow pg) {
-        return sizes.fits(pg.id(), disk, coming.getOrDefault(disk.id(), List.of()).stream().mapToLong(sizes.slotBytes()).sum());
+        return sizes.fits(pg.id(), disk, comingBytes.computeIfAbsent(disk.id(),
+                id -> coming.getOrDefault(id, List.of()).stream().mapToLong(sizes.slotBytes()).sum()));
     }
 
     private Optional<DiskId> taken(PgRow pg, Optional<DiskId> target) {
@@ -84,6 +87,7 @@ final class MoveTargets {
         slots.merge(disk, 1, Integer::sum);
         if (moving) {
             coming.computeIfAbsent(disk, _ -> new ArrayList<>()).add(pg.id());
+            comingBytes.remove(disk);
         }
     }
 }
