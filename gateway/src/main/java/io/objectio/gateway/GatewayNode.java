@@ -148,7 +148,7 @@ public final class GatewayNode implements AutoCloseable {
                 meta.ask(new MetaRequest.GetMap(Optional.of(map.epoch()), MAP_WAIT_MILLIS), Duration.ofSeconds(5));
                 meta.refreshMap(Duration.ofSeconds(5));
             } catch (MetaUnavailableException e) {
-                log.info("waiting for metadata cause={}", e.getMessage());
+                log.info("waiting for metadata cause=\"{}\"", e.getMessage());
             }
         }
         return true;

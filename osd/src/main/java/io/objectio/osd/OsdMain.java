@@ -97,7 +97,7 @@ public final class OsdMain {
             node.mayCall(osd::osdAddresses, node.scheduler());
             node.serveOps(HostPort.parse(config.opsListen()), () -> obstacles(osd));
             codecs.settleLater(node.scheduler());
-            log.info("serving osd={} address={} disks={}", config.name(), config.address(), List.copyOf(osd.disks()));
+            log.info("serving osd={} address={} disks={}", config.name(), config.address(), osd.disks().size());
             return config.name() + " " + config.address();
         });
     }

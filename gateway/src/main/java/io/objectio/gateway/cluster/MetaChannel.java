@@ -107,7 +107,7 @@ final class MetaChannel {
                         return new Reply(response, indeterminate || !open.none(), ended.get().askedNanos());
                     }
                 } catch (ExecutionException e) {
-                    why = address + ": " + e.getCause();
+                    why = RpcException.at(address, e.getCause());
                     indeterminate |= !(e.getCause() instanceof RpcException rpcFailure) || rpcFailure.code().mayHaveHappened();
                 }
             }

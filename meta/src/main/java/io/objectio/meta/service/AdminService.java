@@ -1,5 +1,6 @@
 package io.objectio.meta.service;
 
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -231,7 +232,14 @@ final class AdminService implements AutoCloseable {
         ToLongFunction<PgId> bytes = reader.slotBytes(map);
         long underWay = map.pgs().stream().filter(pg -> pg.moving() && reader.displaced(pg.id())
                 && IntStream.range(0, pg.slots().size()).anyMatch(slot -> RebalancePlanner.spreads(map, pg, slot))).count();
-        return new AdminResponse.Crowding(RebalancePlanner.spread(map, bytes, pg -> !reader.displaced(pg), _ -> true).size(),
+        // The leader moves a misplaced slot without an order, and its objects are told as exposed.
+        SpreadBounds bounds = new SpreadBounds(map);
+        long waiting = RebalancePlanner.spread(map, bytes, pg -> !reader.displaced(pg), _ -> true).stream()
+                .flatMap(move -> map.pg(move.pg()).stream())
+                .filter(pg -> IntStream.range(0, pg.slots().size())
+                        .noneMatch(slot -> bounds.misplaced(pg, slot, pg.slots().get(slot).current())))
+                .count();
+        return new AdminResponse.Crowding((int) waiting,
                 RebalancePlanner.spread(map, bytes, reader::displaced, _ -> true).size() + (int) underWay);
     }
 

@@ -164,7 +164,7 @@ final class LeaderWork {
                         GoodMoves.Wishes.of(reader),
                         new MoveTargets.Sizes(CapacityPlanning.room(heartbeats.reports()), reader.slotBytes(map)),
                         reader.removalStopped().isEmpty(), now);
-                moving.forEach(command -> log.info("slot moves command={}", command));
+                moving.forEach(command -> log.info(MoveLine.of(map, command)));
                 commands.addAll(moving);
                 List<Command> replaced = Superseded.removals(map, reader);
                 replaced.forEach(command -> log.info("a replaced disk holds nothing any more command={}", command));

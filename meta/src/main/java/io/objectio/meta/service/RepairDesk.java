@@ -323,7 +323,8 @@ final class RepairDesk {
             case RepairLeases.Subject.Group(var work) -> {
                 lookedAt = Long.MIN_VALUE;
                 if (failed) {
-                    log.info("repair waits work={} worker={} cause=\"{}\"", work, worker, ended.cause());
+                    log.info("repair waits work={} pg={} worker={} cause=\"{}\"",
+                            work instanceof RepairOrder.Work.Move ? "move" : "exceptions", work.pg(), worker, ended.cause());
                 }
             }
             case RepairLeases.Subject.Checks(var number) -> checks.end(reader, number, ended, now);

@@ -262,7 +262,11 @@ final class SlotMoves {
     }
 
     private static String describe(Rows rows, PgId id, int index) {
-        return PlacementCatalog.pg(rows, id).filter(pg -> index < pg.slots().size())
-                .map(pg -> "epoch " + pg.epoch() + ", " + pg.slots().get(index)).orElse("no such slot");
+        return PlacementCatalog.pg(rows, id).filter(pg -> index < pg.slots().size()).map(pg -> {
+            Slot slot = pg.slots().get(index);
+            return "the group is at epoch " + pg.epoch() + ", and the slot " + (slot.moving() ? "moves to" : "rests on") + " disk "
+                    + slot.current()
+                    + slot.settled().map(blob -> " and has passed blob " + blob).orElse("");
+        }).orElse("there is no such slot");
     }
 }

@@ -135,6 +135,29 @@ class DisplacedGroupsTest {
     }
 
     @Test
+    void noRebalanceIsAdvisedForAGroupThatTheLeaderIsAboutToMove() {
+        ClusterMap threeOnAHost = map().withDisks(row -> row.id().equals(disk(3))
+                ? new DiskRow(row.id(), row.osd(), row.path(), LIFE, row.state(), row.capacityBytes(), FailureDomain.ofHost("host1"))
+                : row);
+
+        assertThat(told()).isEqualTo(new Crowding(1, 0));
+        assertThat(driver.<Crowding>reading(reader -> AdminService.crowding(reader, threeOnAHost))).isEqualTo(Crowding.NONE);
+    }
+
+    @Test
+    void theLogNamesTheDisksOfAMoveByOsdAndPath() {
+        String from = "osd1:" + map().disk(disk(1)).orElseThrow().path();
+        String to = "osd4:" + map().disk(disk(7)).orElseThrow().path();
+        order(new SlotMove(PG, 0, disk(1), disk(7)));
+        Command begin = lead(Duration.ZERO).getFirst();
+        order();
+        Command cancel = lead(Duration.ZERO).getFirst();
+
+        assertThat(MoveLine.of(map(), begin)).isEqualTo("slot move begins pg=" + PG + " slot=0 from=" + from + " to=" + to);
+        assertThat(MoveLine.of(map(), cancel)).isEqualTo("slot move is called off pg=" + PG + " slot=0 from=" + from + " to=" + to);
+    }
+
+    @Test
     void aRebalanceThatIsStoppedIsNotTakenUpAgain() {
         order(new SlotMove(PG, 0, disk(1), disk(7)));
         lead(Duration.ZERO);

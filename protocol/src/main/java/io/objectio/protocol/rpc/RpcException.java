@@ -45,6 +45,16 @@ public final class RpcException extends Exception {
 
     public Code code() { return code; }
 
+    /** The message alone: it ends up in what operators read. */
+    @Override
+    public String toString() { return String.valueOf(getMessage()); }
+
+    /** For people: why a call to that address failed, with the address said once. */
+    public static String at(String address, @Nullable Throwable failure) {
+        String why = String.valueOf(failure);
+        return why.contains(address) ? why : address + ": " + why;
+    }
+
     /** What a call failed with, out of what a later stage of its future is told; null where it did not fail. */
     public static @Nullable Throwable causeOf(@Nullable Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;

@@ -1,5 +1,6 @@
 package io.objectio.repair.execute;
 
+import io.objectio.protocol.rpc.RpcException;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
@@ -74,7 +75,7 @@ public final class MetaDoor {
                 throw unexpected(request, answer);
             }
         } catch (ExecutionException e) {
-            throw new OutOfReachException(addresses.get(first) + ": " + e.getCause());
+            throw new OutOfReachException(RpcException.at(addresses.get(first), e.getCause()));
         }
     }
 
@@ -206,7 +207,7 @@ public final class MetaDoor {
                     why = address + " answered " + answer.getClass().getSimpleName();
                 }
             } catch (ExecutionException e) {
-                why = address + ": " + e.getCause();
+                why = RpcException.at(address, e.getCause());
             }
             pause(pause);
             pause = Math.min(MAX_PAUSE_MILLIS, pause * 2);

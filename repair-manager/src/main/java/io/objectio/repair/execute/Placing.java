@@ -58,16 +58,16 @@ final class Placing {
         }
         List<MutationAnswer> answers = meta.submitAll(mutations);
         Set<ShardId> taken = new HashSet<>();
-        List<MutationAnswer> refused = new ArrayList<>();
+        List<String> refused = new ArrayList<>();
         for (int i = 0; i < placed.size(); i++) {
-            if (answers.get(i) instanceof MutationAnswer.Refused) {
-                refused.add(answers.get(i));
+            if (answers.get(i) instanceof MutationAnswer.Refused refusal) {
+                refused.add(refusal.message());
             } else {
                 taken.add(placed.get(i));
             }
         }
         if (!refused.isEmpty()) {
-            log.info("placed shards not taken over count={} first={}", refused.size(), refused.getFirst());
+            log.info("placed shards not taken over count={} first=\"{}\"", refused.size(), refused.getFirst());
         }
         return taken;
     }
