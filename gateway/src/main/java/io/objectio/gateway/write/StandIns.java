@@ -42,8 +42,8 @@ final class StandIns {
         List<DiskRow> answering = map.writableDisks().stream().filter(disk -> !health.suspect(disk.id())).toList();
         List<DiskRow> quick = answering.stream().filter(disk -> !health.slowToWrite(disk.id())).toList();
         Optional<Choice> best = within(bound, pg, quick);
-        if (pg.slots().stream().map(Slot::current).filter(disk -> map.writable(disk) && !health.suspect(disk)).count() >= pg.scheme()
-                .ackShards()) {
+        long ownAnswering = pg.slots().stream().map(Slot::current).filter(disk -> map.writable(disk) && !health.suspect(disk)).count();
+        if (ownAnswering >= pg.scheme().ackShards()) {
             return best.orElse(choice);
         }
         // A slow disk is better than a crowded host, and both are better than no write.
