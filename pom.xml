@@ -203,6 +203,7 @@
         <configuration>
           <java>
             <eclipse><file>${maven.multiModuleProjectDirectory}/build/eclipse-format.xml</file></eclipse>
+            <importOrder><order>\#,</order></importOrder>
             <trimTrailingWhitespace/><endWithNewline/>
           </java>
         </configuration>

@@ -1,9 +1,9 @@
 package io.objectio.gateway;
 
-import io.objectio.common.id.SessionId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.BlobId;
+import io.objectio.common.id.SessionId;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.tls.LocalAuthority;
 import io.objectio.gateway.http.TlsCertificates;

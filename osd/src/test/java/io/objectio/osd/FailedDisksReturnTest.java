@@ -19,7 +19,6 @@ import io.objectio.protocol.osd.OsdRequest.DiskFault;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.OsdResponse.Reason;
 import java.nio.file.Files;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

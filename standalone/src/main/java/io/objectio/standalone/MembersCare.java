@@ -1,8 +1,8 @@
 package io.objectio.standalone;
 
-import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.lifecycle.StartRefused;
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.time.SystemScheduler;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.Joining;

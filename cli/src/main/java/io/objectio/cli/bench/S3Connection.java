@@ -1,7 +1,5 @@
 package io.objectio.cli.bench;
 
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
 import io.objectio.common.buffer.PageAligned;
 import io.objectio.common.time.Clock;
 import io.objectio.common.tls.ServerTrust;
@@ -15,6 +13,8 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * One S3 client on one connection that is kept. Requests go one after another. After an I/O error the connection is made anew by the next

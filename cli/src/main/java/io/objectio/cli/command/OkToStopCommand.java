@@ -1,10 +1,10 @@
 package io.objectio.cli.command;
 
-import java.util.List;
 import io.objectio.cli.output.StopCheckView;
 import io.objectio.cli.output.View;
 import io.objectio.protocol.admin.AdminRequest;
 import io.objectio.protocol.admin.AdminResponse;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -1,6 +1,5 @@
 package io.objectio.cli.output;
 
-import java.time.temporal.ChronoUnit;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.admin.AdminResponse.ClusterStatus;
 import io.objectio.protocol.admin.AdminResponse.Noticed;
@@ -8,6 +7,7 @@ import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.rpc.RpcPeer.Role;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

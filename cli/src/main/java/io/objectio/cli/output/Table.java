@@ -1,8 +1,8 @@
 package io.objectio.cli.output;
 
-import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Rows under a header, left-aligned in columns of at least the given widths (which hold the gap to the next column). A column whose texts are

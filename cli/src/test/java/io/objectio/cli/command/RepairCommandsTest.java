@@ -1,7 +1,5 @@
 package io.objectio.cli.command;
 
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskState;
@@ -23,9 +21,11 @@ import io.objectio.protocol.meta.MetaResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @DisplayName("repair and object repair, to the character of the operator's manual")
 class RepairCommandsTest {

@@ -7,7 +7,6 @@ import io.objectio.protocol.admin.AdminResponse;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.RpcException;
-import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

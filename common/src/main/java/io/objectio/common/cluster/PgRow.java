@@ -1,12 +1,12 @@
 package io.objectio.common.cluster;
 
-import java.util.stream.Stream;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.PgId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A placement group: slots.get(i) is where shard i of its blobs is, unless an exception row says otherwise. */
 public record PgRow(PgId id, CodingScheme scheme, Epoch epoch, List<Slot> slots) {

@@ -1,11 +1,5 @@
 package io.objectio.common.placement;
 
-import io.objectio.common.id.DiskId;
-import java.util.stream.Stream;
-import java.util.IdentityHashMap;
-import java.util.HashMap;
-import java.util.Collections;
-import java.util.ArrayList;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -13,9 +7,14 @@ import io.objectio.common.cluster.DomainLevel;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.CodingScheme;
+import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * What the loss of disks means for reads and writes, by the layout as it is: which groups would have too few shards, and whether enough disks are

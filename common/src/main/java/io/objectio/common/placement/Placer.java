@@ -1,15 +1,15 @@
 package io.objectio.common.placement;
 
-import io.objectio.common.id.PgId;
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DomainLevel;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.PgId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * Chooses the disks of a placement group: a pure function of candidates, seed and number of shards. Stateless, any thread.

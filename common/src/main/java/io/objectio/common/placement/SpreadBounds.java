@@ -1,20 +1,20 @@
 package io.objectio.common.placement;
 
-import java.util.stream.Stream;
-import io.objectio.common.cluster.DomainLevel;
-import java.util.stream.Collectors;
-import java.util.Collection;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.DomainLevel;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The {@link SpreadBound}s of one map, for who goes through all its groups: each takes a look at every disk, and is worked out once. One thread. */
 public final class SpreadBounds {

@@ -1,17 +1,17 @@
 package io.objectio.common.placement;
 
-import io.objectio.common.cluster.DiskRow;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
-import java.util.function.Predicate;
-import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.DomainLevel;
 import io.objectio.common.placement.LayoutCheck.LevelLoss;
 import io.objectio.common.placement.LayoutCheck.Outcome;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,12 @@
 package io.objectio.gateway.read;
 
-import io.objectio.common.time.Clock;
-import java.util.Optional;
-import java.time.Instant;
-import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.ShardId;
+import io.objectio.common.ops.LimitedLog;
+import io.objectio.common.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.LoggerFactory;
 

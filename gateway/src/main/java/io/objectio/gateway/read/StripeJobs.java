@@ -1,11 +1,11 @@
 package io.objectio.gateway.read;
 
-import io.objectio.common.ops.LimitedLog;
 import io.objectio.codec.layout.CellPiece;
 import io.objectio.codec.layout.StripeLayout;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.InstanceId;
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.time.Ticker;
 import io.objectio.gateway.cluster.MetaClient;
 import io.objectio.gateway.cluster.MetaUnavailableException;

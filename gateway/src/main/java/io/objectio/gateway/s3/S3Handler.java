@@ -1,6 +1,5 @@
 package io.objectio.gateway.s3;
 
-import io.objectio.gateway.http.PercentCoding;
 import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.time.Clock;
 import io.objectio.common.time.RandomSource;
@@ -15,6 +14,7 @@ import io.objectio.gateway.error.S3Exception;
 import io.objectio.gateway.http.BodyTimeoutException;
 import io.objectio.gateway.http.ClientGoneException;
 import io.objectio.gateway.http.NoRoomForBodyException;
+import io.objectio.gateway.http.PercentCoding;
 import io.objectio.gateway.http.RequestHandler;
 import io.objectio.gateway.http.S3Request;
 import io.objectio.gateway.http.S3Response;

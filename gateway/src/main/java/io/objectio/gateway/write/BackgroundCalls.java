@@ -1,7 +1,7 @@
 package io.objectio.gateway.write;
 
-import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.gateway.cluster.MetaClient;
 import io.objectio.gateway.cluster.MetaUnavailableException;
 import io.objectio.protocol.meta.Mutation;

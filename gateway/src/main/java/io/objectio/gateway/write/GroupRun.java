@@ -1,16 +1,16 @@
 package io.objectio.gateway.write;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.objectio.gateway.write.PgChooser.Choice;
-import io.objectio.gateway.cluster.DiskHealth;
-import io.objectio.common.id.DiskId;
-import io.objectio.common.cluster.Slot;
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.CodingScheme;
+import io.objectio.common.id.DiskId;
+import io.objectio.gateway.cluster.DiskHealth;
+import io.objectio.gateway.write.PgChooser.Choice;
 import io.objectio.protocol.osd.OsdRequest;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Keeps small blobs that follow each other in one placement group. Their shards are neighbours in the logs then, and a rebuild, which goes group by group,

@@ -1,6 +1,5 @@
 package io.objectio.gateway.write;
 
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
@@ -19,6 +18,7 @@ import io.objectio.gateway.cluster.TestCluster;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;

@@ -1,11 +1,11 @@
 package io.objectio.it.convergence;
 
-import java.util.concurrent.atomic.LongAdder;
-import io.objectio.it.cluster.InParallel;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.it.cluster.InParallel;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

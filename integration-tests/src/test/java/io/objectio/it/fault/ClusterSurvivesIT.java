@@ -1,16 +1,16 @@
 package io.objectio.it.fault;
 
-import io.objectio.it.cluster.OperatorCli;
-import io.objectio.common.time.RandomSource;
-import io.objectio.common.time.Clock;
-import io.objectio.common.tls.ServerIdentity;
-import io.objectio.common.tls.NodeName;
-import io.objectio.common.tls.ClusterAuthority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.objectio.common.time.Clock;
+import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Ticker;
+import io.objectio.common.tls.ClusterAuthority;
+import io.objectio.common.tls.NodeName;
+import io.objectio.common.tls.ServerIdentity;
 import io.objectio.it.cluster.DevClusterProcess;
+import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.linear.Histories;
 import java.io.IOException;
 import java.nio.file.Files;

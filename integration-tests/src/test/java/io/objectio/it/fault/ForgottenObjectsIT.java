@@ -1,13 +1,12 @@
 package io.objectio.it.fault;
 
-import java.util.stream.LongStream;
-import io.objectio.it.cluster.InParallel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.files.Trees;
 import io.objectio.it.cluster.Clients;
 import io.objectio.it.cluster.Deterministic;
+import io.objectio.it.cluster.InParallel;
 import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.cluster.StandaloneProcess;
 import io.objectio.it.cluster.StoreNumbers;
@@ -24,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;

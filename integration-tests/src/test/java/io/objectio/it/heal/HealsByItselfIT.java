@@ -1,7 +1,5 @@
 package io.objectio.it.heal;
 
-import java.util.stream.LongStream;
-import io.objectio.it.cluster.InParallel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +8,7 @@ import io.objectio.common.id.CodingScheme;
 import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.Clients;
 import io.objectio.it.cluster.Deterministic;
+import io.objectio.it.cluster.InParallel;
 import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.cluster.StandaloneProcess;
 import io.objectio.it.cluster.StoreNumbers;
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

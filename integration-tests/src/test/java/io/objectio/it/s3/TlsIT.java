@@ -1,12 +1,12 @@
 package io.objectio.it.s3;
 
-import io.objectio.common.time.RandomSource;
-import io.objectio.common.time.Clock;
-import io.objectio.common.tls.LocalAuthority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.objectio.common.time.Clock;
+import io.objectio.common.time.RandomSource;
+import io.objectio.common.tls.LocalAuthority;
 import io.objectio.common.tls.ServerTrust;
 import io.objectio.it.cluster.Clients;
 import io.objectio.it.cluster.Deterministic;

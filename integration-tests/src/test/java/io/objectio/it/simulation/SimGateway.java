@@ -1,6 +1,5 @@
 package io.objectio.it.simulation;
 
-import java.time.Instant;
 import io.objectio.codec.ErasureCodecs;
 import io.objectio.common.buffer.BufferPool;
 import io.objectio.common.buffer.BufferRegion;
@@ -38,6 +37,7 @@ import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcException;
 import io.objectio.protocol.rpc.RpcPeer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

@@ -1,8 +1,8 @@
 package io.objectio.it.simulation;
 
-import io.objectio.it.cluster.InParallel;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.it.cluster.InParallel;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

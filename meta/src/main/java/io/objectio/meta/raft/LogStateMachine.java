@@ -1,6 +1,5 @@
 package io.objectio.meta.raft;
 
-import org.apache.ratis.util.function.CheckedRunnable;
 import io.objectio.common.lifecycle.FaultHandler;
 import java.io.File;
 import java.io.IOException;
@@ -32,6 +31,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.function.CheckedRunnable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,5 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.placement.SpreadBounds;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -11,6 +10,7 @@ import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.placement.RebalancePlanner;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.common.time.RandomSource;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.command.Command;

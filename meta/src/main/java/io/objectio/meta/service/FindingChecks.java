@@ -1,8 +1,8 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.ShardId;
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.RepairTask.CheckedBlob;

@@ -1,12 +1,12 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.placement.SpreadBounds;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.placement.SlotMove;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.common.placement.TargetPlanner;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.objectio.meta.service;
 
-import java.util.stream.Stream;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -31,6 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

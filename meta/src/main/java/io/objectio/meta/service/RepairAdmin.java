@@ -1,8 +1,5 @@
 package io.objectio.meta.service;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.function.UnaryOperator;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
@@ -35,6 +32,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Repair as operators see it: its figures, its list, and what they tell it to do. Blocking: for virtual threads. */
 final class RepairAdmin {

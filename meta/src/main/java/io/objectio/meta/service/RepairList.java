@@ -1,6 +1,5 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.placement.SpreadBounds;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.PgRow;
@@ -8,6 +7,7 @@ import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
+import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.state.DamagedBlob;
 import io.objectio.meta.state.GroupLoss;
 import io.objectio.meta.state.MetaReader;

@@ -1,12 +1,10 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.cluster.DomainLevel;
-import io.objectio.common.cluster.OsdRow;
-import java.util.stream.Stream;
-import java.util.HashSet;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.DomainLevel;
+import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.OsdId;
@@ -16,12 +14,14 @@ import io.objectio.meta.raft.GroupStatus;
 import io.objectio.meta.state.Counts;
 import io.objectio.protocol.admin.AdminResponse.StopCheck;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Says what clients would feel without some parts of the cluster. A host is its OSDs and the metadata nodes at the same address, as far as addresses tell

@@ -1,6 +1,5 @@
 package io.objectio.meta.service;
 
-import java.util.List;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.placement.LayoutCheck;
@@ -10,6 +9,7 @@ import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.RpcPeer;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

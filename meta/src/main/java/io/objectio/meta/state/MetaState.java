@@ -1,9 +1,6 @@
 package io.objectio.meta.state;
 
 import io.objectio.common.buffer.Bytes;
-import java.util.TreeMap;
-import java.util.NavigableMap;
-import java.util.Map;
 import io.objectio.common.id.SessionId;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.CommandLimits;
@@ -19,7 +16,10 @@ import io.objectio.protocol.meta.MutationAnswer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The metadata of one group as a deterministic state machine over rows.

@@ -1,27 +1,28 @@
 package io.objectio.meta.raft;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.io.IOException;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.nio.file.Path;
-import java.util.Random;
-import org.junit.jupiter.api.Timeout;
-import io.objectio.common.time.SystemScheduler;
-import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
+
+import io.objectio.common.time.Scheduler;
+import io.objectio.common.time.SystemScheduler;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import io.objectio.common.time.Scheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 /** Three real members under load, whose syncs stall for longer than an election takes, while they are cut off, restarted and told to hand over. */
 @Tag("long")
 class SlowDisksAndCutsTest {

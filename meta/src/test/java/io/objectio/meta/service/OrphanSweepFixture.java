@@ -1,6 +1,5 @@
 package io.objectio.meta.service;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
@@ -22,6 +21,7 @@ import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

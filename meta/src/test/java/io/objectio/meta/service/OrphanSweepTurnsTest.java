@@ -1,6 +1,5 @@
 package io.objectio.meta.service;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskState;
@@ -10,6 +9,7 @@ import io.objectio.meta.state.StateDriver;
 import io.objectio.protocol.meta.DiskMount;
 import io.objectio.protocol.meta.Mutation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;

@@ -1,13 +1,12 @@
 package io.objectio.meta.service;
 
-import io.objectio.common.id.PgId;
-import org.junit.jupiter.api.DisplayName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.NodeId;
+import io.objectio.common.id.PgId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.state.MetaReader;
 import io.objectio.meta.state.StateDriver;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class RepairDeskTest {

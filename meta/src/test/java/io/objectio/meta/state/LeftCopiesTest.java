@@ -1,9 +1,5 @@
 package io.objectio.meta.state;
 
-import io.objectio.common.id.InstanceId;
-import io.objectio.meta.store.RowBatch;
-import io.objectio.meta.store.MemoryRowStore;
-import io.objectio.meta.store.RowStore;
 import static io.objectio.meta.state.StateDriver.PG;
 import static io.objectio.meta.state.StateDriver.blob;
 import static io.objectio.meta.state.StateDriver.disk;
@@ -14,8 +10,12 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.ShardId;
 import io.objectio.meta.command.Command;
+import io.objectio.meta.store.MemoryRowStore;
+import io.objectio.meta.store.RowBatch;
+import io.objectio.meta.store.RowStore;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;

@@ -1,14 +1,5 @@
 package io.objectio.meta.state;
 
-import io.objectio.common.cluster.OsdState;
-import io.objectio.common.cluster.OsdRow;
-import io.objectio.common.cluster.Slot;
-import io.objectio.common.cluster.PgRow;
-import io.objectio.common.id.ClusterId;
-import io.objectio.common.id.Epoch;
-import io.objectio.common.id.CodingScheme;
-import io.objectio.common.id.OsdId;
-import java.util.stream.IntStream;
 import static io.objectio.common.time.ProcessorTime.processorNanos;
 import static io.objectio.meta.state.StateDriver.LIFE;
 import static io.objectio.meta.state.StateDriver.PG;
@@ -19,12 +10,21 @@ import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
+import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.cluster.OsdState;
+import io.objectio.common.cluster.PgRow;
+import io.objectio.common.cluster.Slot;
+import io.objectio.common.id.ClusterId;
+import io.objectio.common.id.CodingScheme;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.Epoch;
+import io.objectio.common.id.OsdId;
 import io.objectio.common.placement.SpreadBounds;
 import io.objectio.meta.command.Command;
 import io.objectio.protocol.meta.Mutation;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

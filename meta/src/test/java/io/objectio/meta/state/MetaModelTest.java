@@ -1,14 +1,13 @@
 package io.objectio.meta.state;
 
-import io.objectio.meta.command.LogCommand;
-import java.util.stream.LongStream;
-import io.objectio.meta.command.LogEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.id.BucketId;
 import io.objectio.common.id.ObjectKey;
 import io.objectio.meta.command.Command;
+import io.objectio.meta.command.LogCommand;
+import io.objectio.meta.command.LogEntry;
 import io.objectio.meta.command.LogEntryCodec;
 import io.objectio.meta.state.MetaState.IndexedEntry;
 import io.objectio.meta.store.Applied;
@@ -38,6 +37,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

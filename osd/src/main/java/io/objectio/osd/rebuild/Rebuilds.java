@@ -1,12 +1,11 @@
 package io.objectio.osd.rebuild;
 
-import java.util.concurrent.Executor;
-import io.objectio.common.lifecycle.VitalPool;
 import io.objectio.codec.ErasureCodec;
 import io.objectio.codec.layout.StripeLayout;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.CodingScheme;
 import io.objectio.common.lifecycle.LowPriority;
+import io.objectio.common.lifecycle.VitalPool;
 import io.objectio.common.time.Scheduler;
 import io.objectio.osd.service.Rebuilder;
 import io.objectio.osd.service.WriteFence;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,8 +1,8 @@
 package io.objectio.osd.store;
 
+import io.objectio.common.lifecycle.LowPriority;
 import io.objectio.common.lifecycle.ShortSlices;
 import io.objectio.common.lifecycle.VitalPool;
-import io.objectio.common.lifecycle.LowPriority;
 import io.objectio.common.time.Ticker;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;

@@ -1,6 +1,5 @@
 package io.objectio.osd.rebuild;
 
-import io.objectio.osd.store.Shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.codec.CodecException;
@@ -48,6 +47,7 @@ import io.objectio.osd.store.ShardHead;
 import io.objectio.osd.store.ShardLookup;
 import io.objectio.osd.store.ShardVerification;
 import io.objectio.osd.store.ShardWrite;
+import io.objectio.osd.store.Shards;
 import io.objectio.osd.store.SpaceLedger;
 import io.objectio.osd.store.WriteOpening;
 import io.objectio.osd.store.WriteResult;

@@ -1,17 +1,17 @@
 package io.objectio.osd.rebuild;
 
-import io.objectio.osd.store.Shards;
-import io.objectio.protocol.rpc.RpcPeer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.checksum.Crc;
 import io.objectio.osd.rebuild.RebuildFixture.Blob;
+import io.objectio.osd.store.Shards;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdRequest.SumBlob.Run;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.osd.RebuildBlob;
 import io.objectio.protocol.rpc.Message;
+import io.objectio.protocol.rpc.RpcPeer;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package io.objectio.osd.rebuild;
 
-import io.objectio.osd.store.Shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.checksum.Crc;
@@ -18,6 +17,7 @@ import io.objectio.common.id.Incarnation;
 import io.objectio.common.id.PgId;
 import io.objectio.osd.rebuild.RebuildFixture.Blob;
 import io.objectio.osd.scrub.BlobCheck.Outcome;
+import io.objectio.osd.store.Shards;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.ShardException;
 import io.objectio.protocol.rpc.Message;

@@ -1,9 +1,9 @@
 package io.objectio.osd.scrub;
 
-import io.objectio.osd.store.ShardEntry;
-import io.objectio.osd.store.DiskStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.osd.store.DiskStore;
+import io.objectio.osd.store.ShardEntry;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;

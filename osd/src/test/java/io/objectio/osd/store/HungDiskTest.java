@@ -1,14 +1,12 @@
 package io.objectio.osd.store;
 
-import io.objectio.osd.disk.SlowCalls;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.objectio.osd.disk.DiskRefused;
 import io.objectio.osd.disk.DiskState;
+import io.objectio.osd.disk.SlowCalls;
 import io.objectio.osd.segment.LogConfig;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store on a disk whose calls do not come back. */
 class HungDiskTest extends FaultyStoreFixture {

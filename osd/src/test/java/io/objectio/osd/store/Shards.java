@@ -1,6 +1,5 @@
 package io.objectio.osd.store;
 
-import java.nio.ByteOrder;
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.buffer.CountedPayload;
 import io.objectio.common.buffer.Payload;
@@ -12,6 +11,7 @@ import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.id.ShardId;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 

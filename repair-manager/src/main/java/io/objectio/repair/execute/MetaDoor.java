@@ -1,6 +1,5 @@
 package io.objectio.repair.execute;
 
-import io.objectio.protocol.rpc.RpcException;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
@@ -18,6 +17,7 @@ import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
+import io.objectio.protocol.rpc.RpcException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

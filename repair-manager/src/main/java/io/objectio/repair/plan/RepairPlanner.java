@@ -1,6 +1,5 @@
 package io.objectio.repair.plan;
 
-import io.objectio.common.placement.Placer;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -9,6 +8,7 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.placement.Placer;
 import io.objectio.common.placement.SpreadBound;
 import io.objectio.common.placement.SpreadBounds;
 import io.objectio.protocol.meta.MetaResponse.Elsewhere;

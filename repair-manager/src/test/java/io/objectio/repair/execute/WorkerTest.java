@@ -1,10 +1,10 @@
 package io.objectio.repair.execute;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.objectio.repair.execute.FakeCluster.PG;
 import static io.objectio.repair.execute.FakeCluster.blob;
 import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.Slot;

@@ -1,6 +1,5 @@
 package io.objectio.protocol.rpc.netty;
 
-import io.objectio.common.ops.LimitedLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -11,6 +10,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.DecoderException;
 import io.objectio.common.buffer.Payload;
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.RpcException;
 import io.objectio.protocol.rpc.handshake.Handshake;
