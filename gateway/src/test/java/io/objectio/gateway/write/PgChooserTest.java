@@ -308,9 +308,10 @@ class PgChooserTest {
 
     @Test
     void noRunKeepsBlobsAtFiveShardsOnceADiskCanStandIn() {
-        ClusterMap map = TestCluster.map(7, 1, CodingScheme.RS_4_2);
+        ClusterMap map = TestCluster.map(7, 1, CodingScheme.RS_4_2)
+                .withDisks(disk -> disk.id().equals(TestCluster.disk(3)) ? disk.withState(DiskState.AWAY) : disk);
         List<PgId> _ = written(5000, SMALL);
-        health.silent.addAll(List.of(TestCluster.disk(3), TestCluster.disk(7)));
+        health.silent.add(TestCluster.disk(7));
         assertThat(writeOne(map, SMALL, _ -> true).absent()).hasSize(1);
 
         health.silent.remove(TestCluster.disk(7));
