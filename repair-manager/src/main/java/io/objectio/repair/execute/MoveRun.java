@@ -172,8 +172,9 @@ final class MoveRun implements TaskRun {
                 target.get().incarnation(), slot.settled(), to, placed, page.losses()));
         if (answer instanceof MutationAnswer.Refused(var error, var message)) {
             log.debug("advance refused pg={} slot={} error={} message={}", group.id(), index, error, message);
-            // Who had the lease before tells what it has done, too: the slot got further, and nothing has to be waited for.
-            boolean overtaken = !tools.meta().list(task.pg(), Optional.empty(), -1, 1).group().slots().get(index).equals(slot);
+            // Nothing has to be waited for where another move of the group began or ended, or who had the lease before got further.
+            PgRow now = tools.meta().list(task.pg(), Optional.empty(), -1, 1).group();
+            boolean overtaken = !now.epoch().equals(group.epoch()) || !now.slots().get(index).equals(slot);
             cause = overtaken ? cause : error + ": " + message;
             return overtaken;
         }

@@ -94,6 +94,7 @@ final class FakeCluster implements Rpc {
     int behindTheCursor;
     long throttle;
     Epoch mapEpoch = Epoch.of(1, 1);
+    Epoch groupEpoch = Epoch.of(1, 1);
     boolean replacesNothing;
     /** The last report was that of a worker that stops, and it holds no lease. */
     boolean left;
@@ -176,7 +177,7 @@ final class FakeCluster implements Rpc {
 
     private boolean readable(DiskId disk) { return states.getOrDefault((int) disk.low(), DiskState.HEALTHY).readable(); }
 
-    private PgRow group() { return new PgRow(PG, CodingScheme.RS_4_2, Epoch.of(1, 1), slots); }
+    private PgRow group() { return new PgRow(PG, CodingScheme.RS_4_2, groupEpoch, slots); }
 
     @Override
     public CompletableFuture<Message> call(String address, Message request, Duration deadline) {
@@ -282,9 +283,9 @@ final class FakeCluster implements Rpc {
 
     private MutationAnswer apply(Mutation mutation) {
         switch (mutation) {
-            case Mutation.SlotAdvanced(var _, var slot, var _, var target, var _, var from, var to, var placed, var _) -> {
+            case Mutation.SlotAdvanced(var _, var slot, var epoch, var target, var _, var from, var to, var placed, var _) -> {
                 Slot moving = slots.get(slot);
-                if (!moving.settled().equals(from) || !moving.current().equals(target)) {
+                if (!epoch.equals(groupEpoch) || !moving.settled().equals(from) || !moving.current().equals(target)) {
                     return new MutationAnswer.Refused(MetaError.STALE, "at " + moving);
                 }
                 for (BlobId blob : List.copyOf(from.map(last -> blobs.tailMap(last, false)).orElse(blobs).headMap(to, true).keySet())) {

@@ -4,6 +4,7 @@ import static io.objectio.repair.execute.FakeCluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.config.ByteRate;
 import io.objectio.common.config.ByteSize;
 import io.objectio.common.id.DiskId;
@@ -142,6 +143,25 @@ class FaultDuringATaskTest {
 
         assertThat(cluster.advanceSizes).as("the one call of the lapsed task, then the rest").containsExactly(16, 48);
         assertThat(cluster.ended).isNotEmpty().allMatch(RepairReport.Ended::progress);
+    }
+
+    @Test
+    @DisplayName("R22: a group whose second slot begins to move during a slice is not made to rest as if repair had failed")
+    void anotherMoveOfTheGroupIsNoFailure() throws Exception {
+        Call first = calls.take();
+
+        changeTheMap(() -> {
+            cluster.slots.set(0, Slot.moving(disk(1), disk(8)));
+            cluster.groupEpoch = cluster.groupEpoch.next();
+        });
+        answer(first);
+        while (!cluster.moved() || !cluster.idle()) {
+            reports.acquire();
+            Optional.ofNullable(calls.poll()).ifPresent(this::answer);
+        }
+
+        assertThat(cluster.ended).isNotEmpty().allMatch(RepairReport.Ended::progress);
+        assertThat(cluster.lacking()).isEmpty();
     }
 
     @Test
