@@ -168,13 +168,15 @@ final class LayoutAdmin {
     /** Empty when it is done. */
     private Optional<Message> mark(List<DiskId> disks, boolean draining) {
         for (DiskId id : disks) {
-            Optional<Command> command = reads.view(reader -> cache.map(reader).disk(id).<Command>map(disk -> new Command.DrainDisk(id,
-                    disk.incarnation(), draining, reader.shardsOn(cache.map(reader), id)))).join();
-            if (command.isPresent()) {
-                log.info("disk drained by an operator command={}", command.get());
-                if (metaLog.submit(command.get()).join() instanceof MutationAnswer.Refused(var error, var message)) {
+            Optional<DiskRow> disk = reads.view(reader -> cache.map(reader).disk(id)).join();
+            if (disk.isPresent()) {
+                long shards = reads.view(reader -> reader.shardsOn(cache.map(reader), id)).join();
+                MutationAnswer answer = metaLog.submit(new Command.DrainDisk(id, disk.get().incarnation(), draining, shards)).join();
+                if (answer instanceof MutationAnswer.Refused(var error, var message)) {
                     return Optional.of(new MetaResponse.Failed(error, message));
                 }
+                log.info("{} by an operator osd={} path={} shards={}", draining ? "drain begun" : "drain called off", disk.get().osd(),
+                        disk.get().path(), shards);
             }
         }
         return Optional.empty();
