@@ -5,8 +5,10 @@ import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
+import io.objectio.common.cluster.Slot;
 import io.objectio.common.id.DiskId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.placement.DiskFills.Fill;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,10 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiPredicate;
+import java.util.function.DoublePredicate;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 
 /**
  * Which good shards to move so that those of a group stand far apart, and all disks are about equally full for their size. A pure function of the map and of what groups hold.
@@ -39,46 +42,50 @@ public final class RebalancePlanner {
     private static final double ROOMY = 0.7;
     private static final double SHORT_OF_ROOM = 0.8;
 
+    /** A slot that could leave its disk. others: where the rest of its group is. */
+    private record Offer(PgRow pg, int slot, Fill from, long size, List<DiskRow> others) {}
+
+    private record Deal(Offer offer, Fill to) {}
+
     private final ClusterMap map;
     private final ToLongFunction<PgId> shardBytes;
-    /** The groups that each disk may still give a slot of. None once it has found no taker: takers only get fuller. */
-    private final Map<DiskId, Map<PgId, PgRow>> offered = new HashMap<>();
-    private final Map<DiskId, Long> bytes = new HashMap<>();
-    private final List<DiskRow> disks;
-    private final Map<FailureDomain, List<DiskRow>> hosts;
     private final SpreadBounds bounds;
-    private final List<SlotMove> moves = new ArrayList<>();
+    private final DiskFills fills;
+    private final Map<PgId, SlotMove> moves = new LinkedHashMap<>();
 
-    private RebalancePlanner(ClusterMap map, ToLongFunction<PgId> shardBytes) {
+    private RebalancePlanner(ClusterMap map, ToLongFunction<PgId> shardBytes, Predicate<DiskId> takers) {
         this.map = map;
-        this.bounds = new SpreadBounds(map);
         this.shardBytes = shardBytes;
-        this.disks = map.disks().stream().filter(disk -> inService(map, disk) && disk.capacityBytes() > 0).toList();
-        this.hosts = disks.stream().collect(Collectors.groupingBy(DiskRow::domain));
-        map.pgs().stream().filter(pg -> !pg.moving()).forEach(pg -> pg.slots().forEach(slot -> offeredBy(slot.current()).put(pg.id(), pg)));
-        map.pgs().forEach(pg -> pg.slots().forEach(slot -> bytes.merge(slot.current(), shardBytes.applyAsLong(pg.id()), Long::sum)));
+        this.bounds = new SpreadBounds(map);
+        Map<DiskId, Long> bytes = bytesAfter(map, shardBytes, List.of());
+        this.fills = new DiskFills(map.disks().stream().filter(disk -> inService(map, disk) && disk.capacityBytes() > 0).toList(),
+                disk -> bytes.getOrDefault(disk, 0L),
+                disk -> disk.state() != DiskState.SUSPECT && map.writable(disk.id()) && takers.test(disk.id()));
     }
 
     /** shardBytes: of all shards of one slot of the group. */
     public static List<SlotMove> plan(ClusterMap map, ToLongFunction<PgId> shardBytes) {
-        RebalancePlanner planner = new RebalancePlanner(map, shardBytes);
-        planner.spread(map.pgs(), _ -> true);
-        while (planner.moves.size() < MAX_MOVES && planner.step()) {
-            // one move more
-        }
-        return planner.moves.stream().limit(MAX_MOVES).toList();
+        RebalancePlanner planner = new RebalancePlanner(map, shardBytes, _ -> true);
+        planner.spread(map.pgs(), (_, _) -> true, MAX_MOVES);
+        planner.evenOut();
+        return List.copyOf(planner.moves.values());
     }
 
-    /** The first part of a plan, for some of the groups: one of the allowed moves for each that can stand further apart. */
+    /** The first part of a plan, for some of the groups: a move for each that can stand further apart. */
+    public static List<SlotMove> spread(ClusterMap map, ToLongFunction<PgId> shardBytes, Predicate<PgId> groups) {
+        return spread(map, shardBytes, groups, (_, _) -> true, _ -> true);
+    }
+
+    /** The same where only some of their slots may move, and only to some disks. */
     public static List<SlotMove> spread(ClusterMap map, ToLongFunction<PgId> shardBytes, Predicate<PgId> groups,
-            Predicate<SlotMove> allowed) {
+            BiPredicate<PgId, Integer> slots, Predicate<DiskId> takers) {
         List<PgRow> some = map.pgs().stream().filter(pg -> groups.test(pg.id())).toList();
         if (some.isEmpty()) {
             return List.of();
         }
-        RebalancePlanner planner = new RebalancePlanner(map, shardBytes);
-        planner.spread(some, allowed);
-        return List.copyOf(planner.moves);
+        RebalancePlanner planner = new RebalancePlanner(map, shardBytes, takers);
+        planner.spread(some, slots, some.size());
+        return List.copyOf(planner.moves.values());
     }
 
     /** Is the slot on its way to a disk that takes shards, and is further from the others of the group? */
@@ -105,84 +112,74 @@ public final class RebalancePlanner {
         return after;
     }
 
-    private Map<PgId, PgRow> offeredBy(DiskId disk) { return offered.computeIfAbsent(disk, _ -> new LinkedHashMap<>()); }
+    private boolean movable(PgRow pg) { return !pg.moving() && shardBytes.applyAsLong(pg.id()) > 0 && !moves.containsKey(pg.id()); }
 
-    private double fill(DiskRow disk, long more) { return (double) (bytes.getOrDefault(disk.id(), 0L) + more) / disk.capacityBytes(); }
+    private Offer offer(PgRow pg, Fill from) {
+        int slot = pg.slots().indexOf(Slot.of(from.disk().id()));
+        return new Offer(pg, slot, from, shardBytes.applyAsLong(pg.id()), TargetPlanner.others(map, pg, slot));
+    }
 
-    private void spread(List<PgRow> groups, Predicate<SlotMove> allowed) {
+    private void spread(List<PgRow> groups, BiPredicate<PgId, Integer> slots, int maxMoves) {
         for (PgRow pg : groups) {
-            List<DiskRow> own = pg.slots().stream().flatMap(slot -> map.disk(slot.current()).stream()).filter(disk -> inService(map, disk))
+            List<Fill> own = pg.slots().stream().flatMap(slot -> fills.of(slot.current()).stream()).sorted(Comparator.reverseOrder())
                     .toList();
-            if (shardBytes.applyAsLong(pg.id()) > 0 && !pg.moving() && own.size() == pg.slots().size()) {
-                own.stream().filter(from -> bounds.crowded(pg, own.indexOf(from), from.id())).sorted(byFill().reversed())
-                        .flatMap(from -> furtherApart(pg, own.indexOf(from), from, allowed).stream()).findFirst()
-                        .ifPresent(this::take);
+            if (moves.size() < maxMoves && movable(pg) && own.size() == pg.slots().size()) {
+                own.stream().map(from -> offer(pg, from)).filter(offer -> slots.test(pg.id(), offer.slot()))
+                        .flatMap(offer -> furtherApart(offer).stream()).findFirst().ifPresent(this::take);
             }
         }
     }
 
-    /** To the emptiest disk. What is dear is asked last, and of a host once. */
-    private Optional<SlotMove> furtherApart(PgRow pg, int slot, DiskRow from, Predicate<SlotMove> allowed) {
-        long size = shardBytes.applyAsLong(pg.id());
-        List<DiskRow> others = TargetPlanner.others(map, pg, slot);
-        Function<DiskRow, SlotMove> moveTo = to -> new SlotMove(pg.id(), slot, from.id(), to.id());
-        return hosts.entrySet().stream().filter(host -> TargetPlanner.lonelier(others, host.getKey(), from.domain()))
-                .flatMap(host -> host.getValue().stream())
-                .filter(to -> to.state() != DiskState.SUSPECT && map.writable(to.id()) && allowed.test(moveTo.apply(to))
-                        && (fill(to, size) <= ROOMY || fill(to, size) < fill(from, 0)))
-                .sorted(byFill()).filter(to -> bounds.mayTake(pg, slot, to.id())).findFirst().map(moveTo);
+    private Optional<Deal> furtherApart(Offer offer) {
+        DoublePredicate hasRoom = share -> share <= ROOMY || share < offer.from().share();
+        return deal(offer, closer -> closer < 0, hasRoom, hasRoom);
     }
 
-    private Comparator<DiskRow> byFill() { return Comparator.<DiskRow>comparingDouble(disk -> fill(disk, 0)).thenComparing(DiskRow::id); }
-
-    private boolean step() {
-        List<DiskRow> emptiestFirst = disks.stream().sorted(byFill()).toList();
-        if (emptiestFirst.size() < 2) {
-            return false;
+    private void evenOut() {
+        // The groups that each disk may still give a slot of. None once it has found no taker: takers only get fuller.
+        Map<DiskId, List<PgRow>> offered = new HashMap<>();
+        map.pgs().forEach(pg -> pg.slots().forEach(slot -> offered.computeIfAbsent(slot.current(), _ -> new ArrayList<>()).add(pg)));
+        while (moves.size() < MAX_MOVES && relieveTheFullest(offered)) {
+            // one move more
         }
-        double middle = disks.stream().mapToDouble(disk -> fill(disk, 0)).average().orElse(0);
-        for (DiskRow from : emptiestFirst.reversed()) {
-            for (DiskRow to : emptiestFirst) {
-                if (offeredBy(from.id()).isEmpty() || fill(from, 0) - fill(to, 0) < EVEN_ENOUGH * middle || middle == 0) {
-                    break;
-                }
-                Optional<SlotMove> move = best(from, to);
-                if (move.isPresent()) {
-                    take(move.get());
-                    return true;
-                }
+    }
+
+    private boolean relieveTheFullest(Map<DiskId, List<PgRow>> offered) {
+        double gap = EVEN_ENOUGH * fills.meanShare();
+        for (Fill from : fills.fullestFirst()) {
+            IntPredicate mayStand = closer -> closer <= 0 || from.share() > SHORT_OF_ROOM;
+            Optional<Deal> best = offered.getOrDefault(from.disk().id(), List.of()).stream().filter(this::movable)
+                    .flatMap(pg -> deal(offer(pg, from), mayStand, now -> from.share() - now >= gap, then -> then < from.share()).stream())
+                    .min(Comparator.comparing(Deal::to).thenComparingLong(deal -> -deal.offer().size()));
+            if (best.isPresent()) {
+                take(best.get());
+                return true;
             }
-            offeredBy(from.id()).clear();
+            offered.remove(from.disk().id());
         }
         return false;
     }
 
-    private Optional<SlotMove> best(DiskRow from, DiskRow to) {
-        Optional<SlotMove> best = Optional.empty();
-        long most = 0;
-        for (PgRow pg : offeredBy(from.id()).values()) {
-            long size = shardBytes.applyAsLong(pg.id());
-            boolean helps = to.state() != DiskState.SUSPECT && size > most && fill(to, size) < fill(from, 0);
-            for (int index = 0; helps && index < pg.slots().size(); index++) {
-                if (pg.slots().get(index).current().equals(from.id()) && (fill(from, 0) > SHORT_OF_ROOM || !crowds(pg, index, from, to))
-                        && bounds.mayTake(pg, index, to.id())) {
-                    best = Optional.of(new SlotMove(pg.id(), index, from.id(), to.id()));
-                    most = size;
-                }
-            }
-        }
-        return best;
+    /**
+     * With the emptiest disk that keeps to the bound.
+     *
+     * @param mayStand asked with {@link TargetPlanner#closer}
+     * @param now      asked with the share of the disk that is full; then: the same once it has the slot
+     */
+    private Optional<Deal> deal(Offer offer, IntPredicate mayStand, DoublePredicate now, DoublePredicate then) {
+        SpreadBound bound = bounds.of(offer.pg().scheme());
+        FailureDomain here = offer.from().disk().domain();
+        return fills.emptiestTaker(
+                (level, disk) -> mayStand.test(TargetPlanner.closer(offer.others(), level, disk.domain(), here))
+                        && bound.mayAllowIn(level, offer.others(), disk),
+                to -> now.test(to.share()),
+                to -> then.test(to.shareWith(offer.size())) && !offer.pg().names(to.disk().id()) && bound.allows(offer.others(), to.disk()))
+                .map(to -> new Deal(offer, to));
     }
 
-    private boolean crowds(PgRow pg, int slot, DiskRow from, DiskRow to) {
-        return TargetPlanner.lonelier(TargetPlanner.others(map, pg, slot), from.domain(), to.domain());
-    }
-
-    private void take(SlotMove move) {
-        moves.add(move);
-        long size = shardBytes.applyAsLong(move.pg());
-        bytes.merge(move.from(), -size, Long::sum);
-        bytes.merge(move.to(), size, Long::sum);
-        map.pg(move.pg()).orElseThrow().slots().forEach(slot -> offeredBy(slot.current()).remove(move.pg()));
+    private void take(Deal deal) {
+        Offer offer = deal.offer();
+        moves.put(offer.pg().id(), new SlotMove(offer.pg().id(), offer.slot(), offer.from().disk().id(), deal.to().disk().id()));
+        fills.move(offer.from(), deal.to(), offer.size());
     }
 }

@@ -46,6 +46,11 @@ public record SpreadBound(Optional<DomainLevel> level, int most) {
         return there < most;
     }
 
+    /** False only if it {@link #allows} none of the disks that stand together with this one at that level. */
+    boolean mayAllowIn(DomainLevel domain, Collection<DiskRow> others, DiskRow disk) {
+        return level.filter(own -> own.compareTo(domain) > 0).isPresent() || allows(others, disk);
+    }
+
     /** How many shards on these disks would have to move for each domain to keep to it. */
     public long excess(Collection<DiskRow> disks) {
         return level.isEmpty()

@@ -3,6 +3,7 @@ package io.objectio.common.placement;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.DomainLevel;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.CodingScheme;
@@ -84,7 +85,17 @@ public final class TargetPlanner {
     }
 
     static boolean lonelier(List<DiskRow> others, FailureDomain there, FailureDomain than) {
-        return !there.equals(than) && Arrays.compare(neighbours(others, there), neighbours(others, than)) < 0;
+        return closer(others, DomainLevel.HOST, there, than) < 0;
+    }
+
+    /**
+     * Above zero if a shard has more of the others near it there, below zero if fewer. At a level wider than the host: the least that this can be for any host of
+     * that domain.
+     */
+    static int closer(List<DiskRow> others, DomainLevel level, FailureDomain there, FailureDomain than) {
+        int[] near = neighbours(others, there);
+        Arrays.fill(near, Math.min(level.ordinal() + 1, near.length), near.length, 0);
+        return Arrays.compare(near, neighbours(others, than));
     }
 
     private static int[] neighbours(List<DiskRow> others, FailureDomain of) {

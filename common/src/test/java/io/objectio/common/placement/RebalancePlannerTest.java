@@ -1,18 +1,26 @@
 package io.objectio.common.placement;
 
+import static io.objectio.common.time.ProcessorTime.processorNanos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
+import io.objectio.common.cluster.FailureDomain;
+import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.cluster.OsdState;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.cluster.Slot;
+import io.objectio.common.id.ClusterId;
 import io.objectio.common.id.DiskId;
+import io.objectio.common.id.Epoch;
+import io.objectio.common.id.OsdId;
 import io.objectio.common.id.PgId;
 import io.objectio.common.placement.SlotMove.Stage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -103,12 +111,12 @@ class RebalancePlannerTest {
     @DisplayName("S4: after a host was away, one plan gives each group six hosts again")
     void spreadsWhatRepairHasCrowded() {
         ClusterMap map = withANewHost(6);
-        assertThat(RebalancePlanner.spread(map, RebalancePlannerTest::equal, _ -> true, _ -> true)).hasSameSizeAs(map.pgs());
+        assertThat(RebalancePlanner.spread(map, RebalancePlannerTest::equal, _ -> true)).hasSameSizeAs(map.pgs());
 
         ClusterMap after = after(map, RebalancePlanner.plan(map, RebalancePlannerTest::equal));
 
         assertThat(hostsOfEachGroup(after)).containsOnly(6L);
-        assertThat(RebalancePlanner.spread(after, RebalancePlannerTest::equal, _ -> true, _ -> true)).isEmpty();
+        assertThat(RebalancePlanner.spread(after, RebalancePlannerTest::equal, _ -> true)).isEmpty();
     }
 
     @Test
@@ -127,7 +135,7 @@ class RebalancePlannerTest {
         ClusterMap map = manyGroups(withANewHost(6));
         long slotBytes = map.disks().getFirst().capacityBytes() * 78 / 100 / (map.pgs().size() / 2);
 
-        ClusterMap after = after(map, RebalancePlanner.spread(map, _ -> slotBytes, _ -> true, _ -> true));
+        ClusterMap after = after(map, RebalancePlanner.spread(map, _ -> slotBytes, _ -> true));
 
         assertThat(hostsOfEachGroup(after)).filteredOn(hosts -> hosts == 6).hasSizeGreaterThan(map.pgs().size() * 97 / 100);
     }
@@ -183,5 +191,34 @@ class RebalancePlannerTest {
         assertThat(RebalancePlanner.plan(new ClusterMap(all.cluster(), all.epoch(), all.osds(), all.disks(), groups),
                 RebalancePlannerTest::equal))
                 .hasSize(2_000);
+    }
+
+    @Test
+    @DisplayName("S4: a large rack that may take nothing of the others, however empty it is, does not make a plan slow")
+    void leavesOutRacksThatCanTakeNothing() {
+        ClusterMap map = oneLargeRackOfThree();
+        SpreadBounds bounds = new SpreadBounds(map);
+        long everyPair = 0;
+        long plan = 0;
+
+        for (int i = 0; i < 3; i++) {
+            everyPair += processorNanos(() -> assertThat(map.pgs().stream()
+                    .mapToLong(pg -> map.disks().stream().filter(disk -> bounds.mayTake(pg, 0, disk.id())).count()).sum()).isPositive());
+            plan += processorNanos(() -> assertThat(RebalancePlanner.plan(map, pg -> (1 + pg.value() * 7_919 % 9) << 30)).isNotEmpty());
+        }
+
+        assertThat(plan).as("against one judgement of each disk for each group").isLessThan(3 * everyPair);
+    }
+
+    /** Of 100 hosts with a disk each; those of the first rack are twice as large. Each group has two shards in each rack. */
+    private static ClusterMap oneLargeRackOfThree() {
+        List<DiskRow> disks = IntStream.range(0, 300).mapToObj(number -> PlacerTest.disk(number, "osd1",
+                new FailureDomain("dc1", "rack" + number / 100, "host" + number), (number < 100 ? 2L : 1L) << 40)).toList();
+        Random random = new Random(1);
+        List<PgRow> groups = IntStream.rangeClosed(1, 2_000).mapToObj(number -> new PgRow(new PgId(0, 1, number), Topology.SCHEME,
+                Epoch.of(1, 1), IntStream.range(0, 6).mapToObj(slot -> Slot.of(disks.get(50 * slot + random.nextInt(50)).id())).toList()))
+                .toList();
+        return new ClusterMap(new ClusterId(1, 1), Epoch.of(1, 1), List.of(new OsdRow(new OsdId("osd1"), "local", OsdState.UP)), disks,
+                groups);
     }
 }

@@ -203,7 +203,7 @@ final class AdminService implements AutoCloseable {
                     Optional.of(row.capacityBytes()),
                     Optional.empty(), 0, "OSD is DOWN", DiskPace.UNKNOWN);
         }
-        Optional<DiskReport> report = Optional.ofNullable(heartbeats.reports().get(row.id()));
+        Optional<DiskReport> report = heartbeats.report(row);
         Optional<DiskReport> contents = report.filter(one -> counts(cache.map(reader), row, one));
         String reported = report.map(DiskReport::errorText).orElse("");
         return new AdminResponse.Disk(row.id(), row.osd(), report.map(DiskReport::path).orElse(row.path()), row.state(),
@@ -234,13 +234,13 @@ final class AdminService implements AutoCloseable {
                 && IntStream.range(0, pg.slots().size()).anyMatch(slot -> RebalancePlanner.spreads(map, pg, slot))).count();
         // The leader moves a misplaced slot without an order, and its objects are told as exposed.
         SpreadBounds bounds = new SpreadBounds(map);
-        long waiting = RebalancePlanner.spread(map, bytes, pg -> !reader.displaced(pg), _ -> true).stream()
+        long waiting = RebalancePlanner.spread(map, bytes, pg -> !reader.displaced(pg)).stream()
                 .flatMap(move -> map.pg(move.pg()).stream())
                 .filter(pg -> IntStream.range(0, pg.slots().size())
                         .noneMatch(slot -> bounds.misplaced(pg, slot, pg.slots().get(slot).current())))
                 .count();
         return new AdminResponse.Crowding((int) waiting,
-                RebalancePlanner.spread(map, bytes, reader::displaced, _ -> true).size() + (int) underWay);
+                RebalancePlanner.spread(map, bytes, reader::displaced).size() + (int) underWay);
     }
 
     private AdminResponse.Alarms alarms(MetaReader reader, ClusterMap map, RollCall roll) {

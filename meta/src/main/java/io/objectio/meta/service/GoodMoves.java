@@ -102,7 +102,7 @@ final class GoodMoves {
                     .forEach(pg -> round.placeBetter(pg, index -> !ordered.containsKey(pg.id()) && empty.test(pg, index)));
             if (round.begun.isEmpty()) {
                 RebalancePlanner.spread(map, targets.slotBytes(), wishes.displaced(),
-                        move -> steady.contains(move.to()) && ordered.getOrDefault(move.pg(), -1) != move.slot())
+                        (pg, slot) -> !slot.equals(ordered.get(pg)), steady::contains)
                         .forEach(round::beginIfItCan);
             }
             wellPlaced = round.begun.isEmpty() ? Optional.of(map.epoch()) : Optional.empty();

@@ -115,13 +115,18 @@ final class Heartbeats {
         return reports;
     }
 
+    /** The last one of that disk, by the OSD that its row names. */
+    synchronized Optional<DiskReport> report(DiskRow row) {
+        return Stream.ofNullable(heard.get(row.osd())).flatMap(one -> one.disks().stream()).filter(report -> report.disk().equals(row.id()))
+                .findFirst();
+    }
+
     /** Has a disk that is there told what it lacks? Its row cannot say, and a report of another state may be from before it came back. */
     synchronized boolean compared(DiskRow row) {
         // Drain and undrain set these, whatever the disk has reported.
         boolean mayBeByOrder = row.state() == DiskState.DRAINING || row.state() == DiskState.HEALTHY;
-        return Stream.ofNullable(heard.get(row.osd())).flatMap(one -> one.disks().stream())
-                .filter(report -> report.disk().equals(row.id()) && !report.comparing()).map(DiskReport::state)
-                .anyMatch(state -> mayBeByOrder ? state.writable() || state == DiskState.FULL : state == row.state());
+        return report(row).filter(report -> !report.comparing()).map(DiskReport::state)
+                .filter(state -> mayBeByOrder ? state.writable() || state == DiskState.FULL : state == row.state()).isPresent();
     }
 
     /** Disks that are there, and say that they do not know yet what they lack. */
