@@ -174,7 +174,7 @@ class MetaServiceTest {
             assertThat(map).isNotDone();
             assertThat(accounts).isNotDone();
             fixture.submit(node.address(), SessionId.NONE, 0, register());
-            assertThat(((MetaResponse.MapIs) map.get(10, TimeUnit.SECONDS)).map().epoch()).isGreaterThan(epoch);
+            assertThat(((MetaResponse.MapChanged) map.get(10, TimeUnit.SECONDS)).rows().epoch()).isGreaterThan(epoch);
             assertThat(accounts).isNotDone();
             fixture.ask(node.address(), new AdminRequest.AddUser("jane", Account.Policy.READ_WRITE));
             assertThat(((MetaResponse.AccountsAre) accounts.get(10, TimeUnit.SECONDS)).version()).isGreaterThan(version);

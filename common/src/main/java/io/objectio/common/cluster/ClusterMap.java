@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** All OSDs, disks and placement groups as of one epoch. Readers may work with an old one; a commit is judged by meta's own. */
 public final class ClusterMap {
@@ -100,6 +101,15 @@ public final class ClusterMap {
     /** What if: the same map with disks as the function makes them. */
     public ClusterMap withDisks(UnaryOperator<DiskRow> change) {
         return new ClusterMap(cluster, epoch, osds(), disks().stream().map(change).toList(), groups);
+    }
+
+    /** This map at the epoch of the other one, whose rows are added or take the place of those with their ids. That says which of its groups are full. */
+    public ClusterMap withRowsOf(ClusterMap newer) {
+        return new ClusterMap(newer.cluster, newer.epoch,
+                Stream.concat(osds().stream().filter(osd -> newer.osd(osd.id()).isEmpty()), newer.osds().stream()).toList(),
+                Stream.concat(disks().stream().filter(disk -> newer.disk(disk.id()).isEmpty()), newer.disks().stream()).toList(),
+                Stream.concat(pgs().stream().filter(pg -> newer.pg(pg.id()).isEmpty()), newer.pgs().stream()).toList(),
+                Stream.concat(full().stream().filter(pg -> newer.pg(pg).isEmpty()), newer.full().stream()).collect(Collectors.toSet()));
     }
 
     public Writability writability(PgRow pg) {

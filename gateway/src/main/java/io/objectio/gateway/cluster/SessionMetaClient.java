@@ -8,6 +8,7 @@ import io.objectio.common.id.Epoch;
 import io.objectio.common.id.InstanceId;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.time.Ticker;
+import io.objectio.protocol.client.MapAnswers;
 import io.objectio.protocol.meta.Account;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
@@ -107,12 +108,11 @@ public final class SessionMetaClient implements MetaClient, AutoCloseable {
     }
 
     private ClusterMap fetchMap(int waitMillis, Duration deadline) throws MetaUnavailableException, InterruptedException {
-        Optional<Epoch> known = Optional.of(map.epoch()).filter(epoch -> epoch.value() != 0);
-        return switch (poll(wait -> new MetaRequest.GetMap(known, wait), waitMillis, deadline).response()) {
-            case MetaResponse.MapIs(var found) -> adopt(found);
-            case MetaResponse.MapUnchanged _ -> map;
-            case MetaResponse other -> throw new MetaUnavailableException("meta gave no map: " + other);
-        };
+        return adopt(MapAnswers.fetch(map,
+                known -> switch (poll(wait -> new MetaRequest.GetMap(known, wait), waitMillis, deadline).response()) {
+                    case MetaResponse.OfMap answer -> answer;
+                    case MetaResponse other -> throw new MetaUnavailableException("meta gave no map: " + other);
+                }));
     }
 
     private synchronized ClusterMap adopt(ClusterMap found) {

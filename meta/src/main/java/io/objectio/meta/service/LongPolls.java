@@ -21,6 +21,7 @@ final class LongPolls implements AutoCloseable {
     private final ChangeWaiters<Long> mapWaiters;
     private final ChangeWaiters<Long> accountWaiters;
     private final AtomicBoolean lookPending = new AtomicBoolean();
+    private volatile Optional<ServedMap> served = Optional.empty();
     private volatile boolean closed;
 
     /** maxWaiting: for each of the two; who comes beyond that is answered at once. */
@@ -44,7 +45,20 @@ final class LongPolls implements AutoCloseable {
     private MetaResponse mapUnless(Optional<Epoch> known, MetaReader reader) {
         return known.filter(reader.mapEpoch()::equals).isPresent()
                 ? new MetaResponse.MapUnchanged()
-                : new MetaResponse.MapIs(cache.map(reader));
+                : upToDate(reader).orElseGet(() -> serveAnew(reader)).answer(known);
+    }
+
+    /** It may be newer than the reader's. */
+    private Optional<ServedMap> upToDate(MetaReader reader) {
+        return served.filter(map -> map.epoch().compareTo(reader.mapEpoch()) >= 0);
+    }
+
+    /** All who wait are woken together, and one reads the rows. */
+    private synchronized ServedMap serveAnew(MetaReader reader) {
+        ServedMap now = upToDate(reader).or(() -> served.map(last -> last.next(cache.map(reader))))
+                .orElseGet(() -> new ServedMap(cache.map(reader)));
+        served = Optional.of(now);
+        return now;
     }
 
     private CompletionStage<MetaResponse> held(Optional<Long> known, int waitMillis, ChangeWaiters<Long> waiters,

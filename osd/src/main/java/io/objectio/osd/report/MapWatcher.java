@@ -1,13 +1,10 @@
 package io.objectio.osd.report;
 
 import io.objectio.common.cluster.ClusterMap;
-import io.objectio.common.id.Epoch;
 import io.objectio.common.time.Scheduler;
 import io.objectio.common.time.Ticker;
 import io.objectio.osd.service.WriteFence;
 import io.objectio.protocol.client.MetaChannel;
-import io.objectio.protocol.meta.MetaRequest;
-import io.objectio.protocol.meta.MetaResponse;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -42,13 +39,12 @@ final class MapWatcher {
         if (stopped) {
             return;
         }
-        Optional<Epoch> known = fence.map().map(ClusterMap::epoch);
+        Optional<ClusterMap> known = fence.map();
         long sent = ticker.nanos();
-        MetaRequest question = new MetaRequest.GetMap(known, (int) timings.mapWait().toMillis());
-        MetaChannel.then(meta.ask(question, MetaResponse.OfMap.class, timings.mapDeadline()), (answer, failure) -> {
+        MetaChannel.then(meta.map(known, timings.mapWait(), timings.mapDeadline()), (map, failure) -> {
             boolean news = false;
-            if (answer instanceof MetaResponse.MapIs(var map)) {
-                news = known.isEmpty() || map.epoch().compareTo(known.get()) > 0;
+            if (map != null) {
+                news = known.isEmpty() || map.epoch().compareTo(known.get().epoch()) > 0;
                 fence.mapIs(map);
             }
             boolean held = failure == null && ticker.nanos() - sent >= timings.retry().toNanos();

@@ -26,6 +26,7 @@ import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.Mutation;
 import io.objectio.protocol.meta.MutationAnswer;
 import io.objectio.protocol.rpc.Rpc;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -253,10 +254,10 @@ public final class MetaReporter implements AutoCloseable {
 
     /** What the map had of the disk before it was compared is not to be taken for what meta has now. */
     private void comparedWithMeta(DiskStore store, Consumer<DiskStore> compared) {
-        MetaChannel.then(meta.ask(new MetaRequest.GetMap(Optional.empty(), 0), MetaResponse.MapIs.class, timings.callDeadline()),
-                (answer, _) -> {
-                    if (answer != null) {
-                        fence.mapIs(answer.map());
+        MetaChannel.then(meta.map(fence.map(), Duration.ZERO, timings.callDeadline()),
+                (map, _) -> {
+                    if (map != null) {
+                        fence.mapIs(map);
                     }
                     if (!isComparedAgain(store)) {
                         compared.accept(store);

@@ -70,10 +70,9 @@ public final class FakeMeta implements Rpc {
                 heartbeats.add(heartbeat);
                 yield done(new MetaResponse.HeartbeatSeen(known, map.epoch(), condemnedDisks, peers));
             }
-            case MetaRequest.GetMap(var epoch, _) -> {
-                if (epoch.isEmpty() || !epoch.get().equals(map.epoch())) {
-                    yield done(new MetaResponse.MapIs(map));
-                }
+            case MetaRequest.GetMap(var epoch, _) when !epoch.equals(Optional.of(map.epoch())) -> done(new MetaResponse.MapIs(map));
+            case MetaRequest.GetMap(_, int wait) when wait == 0 -> done(new MetaResponse.MapUnchanged());
+            case MetaRequest.GetMap _ -> {
                 CompletableFuture<Message> held = new CompletableFuture<>();
                 heldMaps.add(held);
                 yield held;

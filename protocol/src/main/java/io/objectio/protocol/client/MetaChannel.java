@@ -1,5 +1,6 @@
 package io.objectio.protocol.client;
 
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.SessionId;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
@@ -114,6 +115,14 @@ public final class MetaChannel {
                 ? unsent.code() == RpcException.Code.UNREACHABLE
                 : answer instanceof MetaResponse.LeaderIs || (answer instanceof MetaResponse.Failed(MetaError error, var _)
                         && (error == MetaError.NOT_LEADER || error == MetaError.NO_QUORUM));
+    }
+
+    /** The newest map. While that is the known one, meta holds its answer back for so long. The deadline is for each of two questions at most. */
+    public CompletableFuture<ClusterMap> map(Optional<ClusterMap> known, Duration wait, Duration deadline) {
+        return ask(new MetaRequest.GetMap(known.map(ClusterMap::epoch), (int) wait.toMillis()), MetaResponse.OfMap.class, deadline)
+                .thenCompose(answer -> MapAnswers.map(answer, known).map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> ask(new MetaRequest.GetMap(Optional.empty(), 0), MetaResponse.MapIs.class, deadline)
+                                .thenApply(MetaResponse.MapIs::map)));
     }
 
     /** A failure is only logged: a notice is sent again for as long as it is true. */

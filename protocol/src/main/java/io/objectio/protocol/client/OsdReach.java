@@ -5,7 +5,6 @@ import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.OsdId;
 import io.objectio.protocol.meta.MetaRequest;
-import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.osd.OsdRequest;
 import io.objectio.protocol.osd.OsdResponse;
 import io.objectio.protocol.rpc.Rpc;
@@ -72,12 +71,11 @@ public final class OsdReach {
         Polled(MetaChannel meta) { this.meta = meta; }
 
         List<OsdRow> upOfLastRound() {
-            MetaChannel.then(meta.ask(new MetaRequest.GetMap(map.map(ClusterMap::epoch), 0), MetaResponse.OfMap.class, DEADLINE),
-                    (answer, _) -> {
-                        if (answer instanceof MetaResponse.MapIs(var newer)) {
-                            map = Optional.of(newer);
-                        }
-                    });
+            MetaChannel.then(meta.map(map, Duration.ZERO, DEADLINE), (newest, _) -> {
+                if (newest != null) {
+                    map = Optional.of(newest);
+                }
+            });
             return map.stream().flatMap(OsdReach::up).toList();
         }
     }

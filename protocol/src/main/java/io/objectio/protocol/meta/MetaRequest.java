@@ -70,7 +70,7 @@ public sealed interface MetaRequest extends Message {
     record ListUploads(BucketId bucket, String prefix, String keyMarker, String uploadIdMarker, String delimiter,
             int limit) implements MetaRequest {}
 
-    /** The map; when known is the present epoch the answer is held back until it changes or waitMillis have passed. Answer: MapIs, or MapUnchanged. */
+    /** The map; when known is the present epoch the answer is held back until it changes or waitMillis have passed. Answer: MapIs; with a known epoch also MapChanged or MapUnchanged. */
     record GetMap(Optional<Epoch> known, int waitMillis) implements MetaRequest {}
 
     /** All accounts with their keys, for gateways to check signatures; held back like GetMap. Answer: AccountsAre. */

@@ -111,6 +111,14 @@ public sealed interface MetaResponse extends Message {
 
     record MapIs(ClusterMap map) implements OfMap {}
 
+    /**
+     * What has changed since the map that the asker knows: see {@link ClusterMap#withRowsOf}.
+     *
+     * @param rows no whole map: only the rows that are new or other
+     * @param crc  of the whole map, by which the asker proves what it has made
+     */
+    record MapChanged(ClusterMap rows, int crc) implements OfMap {}
+
     /** The epoch that the asker knows is the present one. */
     record MapUnchanged() implements OfMap {}
 

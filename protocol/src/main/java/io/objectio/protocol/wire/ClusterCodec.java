@@ -1,5 +1,6 @@
 package io.objectio.protocol.wire;
 
+import io.objectio.common.checksum.Crc;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
@@ -48,6 +49,13 @@ public final class ClusterCodec {
         Fields.putEpoch(out, map.epoch());
         out.list(map.osds(), ClusterCodec::putOsd).list(map.disks(), ClusterCodec::putDisk).list(map.pgs(), ClusterCodec::putPg)
                 .list(map.pgs().stream().map(PgRow::id).filter(map.full()::contains).toList(), FieldWriter::pg);
+    }
+
+    /** CRC32C of what {@link #putMap} writes. */
+    public static int crc(ClusterMap map) {
+        FieldWriter out = new FieldWriter();
+        putMap(out, map);
+        return Crc.of(out.toArray(), 0, out.length());
     }
 
     public static ClusterMap getMap(FieldReader in) {

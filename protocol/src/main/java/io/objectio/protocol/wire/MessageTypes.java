@@ -102,6 +102,7 @@ final class MessageTypes {
     /** 0x040c was this message without the full groups. */
     static final int MAP_IS = 0x0452;
     static final int MAP_UNCHANGED = 0x0453;
+    static final int MAP_CHANGED = 0x0454;
     static final int ACCOUNTS_ARE = 0x040d;
     static final int HEARTBEAT_SEEN = 0x040e;
     static final int CONDEMNED_ARE = 0x0468;

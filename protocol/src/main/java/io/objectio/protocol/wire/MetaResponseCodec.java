@@ -25,6 +25,7 @@ import io.objectio.protocol.meta.MetaResponse.Failed;
 import io.objectio.protocol.meta.MetaResponse.HeartbeatSeen;
 import io.objectio.protocol.meta.MetaResponse.LeaderIs;
 import io.objectio.protocol.meta.MetaResponse.ListedObject;
+import io.objectio.protocol.meta.MetaResponse.MapChanged;
 import io.objectio.protocol.meta.MetaResponse.MapIs;
 import io.objectio.protocol.meta.MetaResponse.MapUnchanged;
 import io.objectio.protocol.meta.MetaResponse.Noted;
@@ -67,6 +68,7 @@ final class MetaResponseCodec {
             case ObjectParts _ -> MessageTypes.OBJECT_PARTS;
             case UploadPage _ -> MessageTypes.UPLOAD_PAGE;
             case MapIs _ -> MessageTypes.MAP_IS;
+            case MapChanged _ -> MessageTypes.MAP_CHANGED;
             case MapUnchanged _ -> MessageTypes.MAP_UNCHANGED;
             case AccountsAre _ -> MessageTypes.ACCOUNTS_ARE;
             case HeartbeatSeen _ -> MessageTypes.HEARTBEAT_SEEN;
@@ -106,6 +108,7 @@ final class MetaResponseCodec {
             case UploadPage(var uploads, var prefixes, var more) -> out.list(uploads, MetaResponseCodec::putUpload).texts(prefixes)
                     .bool(more);
             case MapIs(var map) -> ClusterCodec.putMap(out, map);
+            case MapChanged(var rows, var crc) -> ClusterCodec.putMap(out.i32(crc), rows);
             case MapUnchanged _,Noted _ -> {
             }
             case AccountsAre(var version, var accounts) -> out.i64(version).list(accounts, AccountCodec::put);
@@ -171,6 +174,10 @@ final class MetaResponseCodec {
                 yield Optional.of(new UploadPage(uploads, prefixes, in.bool()));
             }
             case MessageTypes.MAP_IS -> Optional.of(new MapIs(ClusterCodec.getMap(in)));
+            case MessageTypes.MAP_CHANGED -> {
+                int crc = in.i32();
+                yield Optional.of(new MapChanged(ClusterCodec.getMap(in), crc));
+            }
             case MessageTypes.MAP_UNCHANGED -> Optional.of(new MapUnchanged());
             case MessageTypes.ACCOUNTS_ARE -> {
                 long version = in.i64();

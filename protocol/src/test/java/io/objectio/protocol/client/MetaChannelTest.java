@@ -3,18 +3,27 @@ package io.objectio.protocol.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.OsdRow;
+import io.objectio.common.cluster.OsdState;
+import io.objectio.common.id.ClusterId;
+import io.objectio.common.id.Epoch;
+import io.objectio.common.id.OsdId;
 import io.objectio.protocol.meta.MetaError;
 import io.objectio.protocol.meta.MetaRequest;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.Rpc;
 import io.objectio.protocol.rpc.RpcException;
+import io.objectio.protocol.wire.ClusterCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** D12: whoever asks follows the leader. */
@@ -25,6 +34,11 @@ class MetaChannelTest {
         @Override
         public CompletableFuture<Message> call(String address, Message request, Duration deadline) {
             asked.add(address);
+            if (request instanceof MetaRequest.GetMap(var known, var _)) {
+                return CompletableFuture.completedFuture(known.isEmpty()
+                        ? new MetaResponse.MapIs(map(2, "osd1", "osd2"))
+                        : new MetaResponse.MapChanged(map(2, "osd2"), ClusterCodec.crc(map(2, "osd1", "osd2"))));
+            }
             return answers.getOrDefault(address, CompletableFuture.failedFuture(new AssertionError(address)));
         }
 
@@ -49,6 +63,21 @@ class MetaChannelTest {
         assertThat(ask().join().leaseMillis()).isEqualTo(7);
         assertThat(ask().join().leaseMillis()).isEqualTo(7);
         assertThat(asked).containsExactly("a", "b", "c", "c");
+    }
+
+    private static ClusterMap map(int epoch, String... osds) {
+        return new ClusterMap(new ClusterId(1, 2), Epoch.of(1, epoch),
+                Stream.of(osds).map(name -> new OsdRow(new OsdId(name), name, OsdState.UP)).toList(), List.of(), List.of());
+    }
+
+    @Test
+    void asksForTheWholeMapOnlyWhereItsChangesDoNotFitTheKnownOne() {
+        List<OsdRow> present = map(2, "osd1", "osd2").osds();
+
+        assertThat(channel.map(Optional.of(map(1, "osd1")), Duration.ZERO, Duration.ofSeconds(1)).join().osds()).isEqualTo(present);
+        assertThat(asked).hasSize(1);
+        assertThat(channel.map(Optional.of(map(1, "osd3")), Duration.ZERO, Duration.ofSeconds(1)).join().osds()).isEqualTo(present);
+        assertThat(asked).hasSize(3);
     }
 
     @Test

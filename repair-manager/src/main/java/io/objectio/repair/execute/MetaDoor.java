@@ -8,6 +8,7 @@ import io.objectio.common.id.Epoch;
 import io.objectio.common.id.PgId;
 import io.objectio.common.id.SessionId;
 import io.objectio.common.time.Ticker;
+import io.objectio.protocol.client.MapAnswers;
 import io.objectio.protocol.client.MetaAddresses;
 import io.objectio.protocol.meta.Finding;
 import io.objectio.protocol.meta.MetaError;
@@ -47,7 +48,7 @@ public final class MetaDoor {
     private final Ticker ticker;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile int first;
-    /** All tasks want a new map at the same time, and that of a large cluster has megabytes. */
+    /** All tasks want a new map at the same time, and that of a large cluster takes a while to make. */
     private final ReentrantLock fetching = new ReentrantLock();
     private volatile ClusterMap map = new ClusterMap(new ClusterId(0, 0), new Epoch(0), List.of(), List.of(), List.of());
 
@@ -167,11 +168,13 @@ public final class MetaDoor {
     }
 
     private void fetchMap() throws OutOfReachException, InterruptedException {
-        MetaRequest request = new MetaRequest.GetMap(Optional.empty(), 0);
-        MetaResponse answer = ask(request);
-        if (!(answer instanceof MetaResponse.MapIs(var found))) {
-            throw unexpected(request, answer);
-        }
+        ClusterMap found = MapAnswers.fetch(map, known -> {
+            MetaRequest request = new MetaRequest.GetMap(known, 0);
+            return switch (ask(request)) {
+                case MetaResponse.OfMap answer -> answer;
+                case MetaResponse other -> throw unexpected(request, other);
+            };
+        });
         if (found.epoch().compareTo(map.epoch()) > 0) {
             map = found;
         }
