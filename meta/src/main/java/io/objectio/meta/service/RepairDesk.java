@@ -5,6 +5,7 @@ import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.Epoch;
 import io.objectio.common.id.NodeId;
 import io.objectio.common.id.PgId;
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.common.time.Ticker;
 import io.objectio.meta.command.Command;
 import io.objectio.meta.command.RepairSettings;
@@ -46,6 +47,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RepairDesk {
     private static final Logger log = LoggerFactory.getLogger(RepairDesk.class);
+    private static final LimitedLog limited = new LimitedLog(log);
     /** The candidates are looked up anew after this: a worker asks several times a second. */
     private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(200).toNanos();
     private static final int MAX_TASKS = 64;
@@ -323,7 +325,7 @@ final class RepairDesk {
             case RepairLeases.Subject.Group(var work) -> {
                 lookedAt = Long.MIN_VALUE;
                 if (failed) {
-                    log.info("repair waits work={} pg={} worker={} cause=\"{}\"",
+                    limited.info("repair waits work={} pg={} worker={} cause=\"{}\"",
                             work instanceof RepairOrder.Work.Move ? "move" : "exceptions", work.pg(), worker, ended.cause());
                 }
             }

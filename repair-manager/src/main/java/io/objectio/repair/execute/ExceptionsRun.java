@@ -3,6 +3,7 @@ package io.objectio.repair.execute;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.ShardId;
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.meta.MetaResponse.RepairBlob;
 import io.objectio.protocol.meta.RepairTask;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ExceptionsRun implements TaskRun {
     private static final Logger log = LoggerFactory.getLogger(ExceptionsRun.class);
+    private static final LimitedLog limited = new LimitedLog(log);
     private static final long TURN_NANOS = Duration.ofSeconds(3).toNanos();
     private static final int PAGE_BLOBS = 200;
 
@@ -66,9 +68,13 @@ final class ExceptionsRun implements TaskRun {
         if (!more) {
             places.remove(name);
         }
-        if (told > 0 || !cause.isEmpty()) {
-            log.info("repair task exceptions pg={} spares={} shards={} millis={} state={} cause=\"{}\"", task.pg(), task.spares(),
-                    told, (tools.ticker().nanos() - from) / 1_000_000, more ? "AGAIN" : "FINISHED", cause);
+        long millis = (tools.ticker().nanos() - from) / 1_000_000;
+        if (told > 0) {
+            log.info("repair task exceptions pg={} spares={} shards={} millis={} state={} cause=\"{}\"", task.pg(), task.spares(), told,
+                    millis, more ? "AGAIN" : "FINISHED", cause);
+        } else if (!cause.isEmpty()) {
+            limited.info("repair task exceptions made nothing pg={} spares={} millis={} cause=\"{}\"", task.pg(), task.spares(), millis,
+                    cause);
         }
         // A turn in vain goes on at once, but is no progress: the rests between passes in vain grow. Good shards are in no hurry, and rest after each turn.
         if (rebuilding.recalled() || (told == 0 && more && task.gone() > 0)) {
