@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Answers who asks for the map or the accounts: at once if they are others than it knows, else when they change or its time is over. Any thread. */
 final class LongPolls implements AutoCloseable {
@@ -18,62 +19,53 @@ final class LongPolls implements AutoCloseable {
     private final MetaLog metaLog;
     private final StateCache cache;
     private final FreshReads reads;
+    private final FreshReads ofMap;
     private final ChangeWaiters<Long> mapWaiters;
     private final ChangeWaiters<Long> accountWaiters;
     private final AtomicBoolean lookPending = new AtomicBoolean();
-    private volatile Optional<ServedMap> served = Optional.empty();
+    /** Only for the thread of {@link #ofMap}. */
+    private Optional<ServedMap> served = Optional.empty();
     private volatile boolean closed;
 
-    /** maxWaiting: for each of the two; who comes beyond that is answered at once. */
-    LongPolls(MetaLog metaLog, StateCache cache, FreshReads reads, Scheduler scheduler, int maxWaiting) {
+    /** ofMap: of one thread. maxWaiting: for each of the two; who comes beyond that is answered at once. */
+    LongPolls(MetaLog metaLog, StateCache cache, FreshReads reads, FreshReads ofMap, Scheduler scheduler, int maxWaiting) {
         this.metaLog = metaLog;
         this.cache = cache;
         this.reads = reads;
+        this.ofMap = ofMap;
         this.mapWaiters = new ChangeWaiters<>(scheduler, maxWaiting);
         this.accountWaiters = new ChangeWaiters<>(scheduler, maxWaiting);
     }
 
     CompletionStage<MetaResponse> map(Optional<Epoch> known, int waitMillis) {
-        return held(known.map(Epoch::value), waitMillis, mapWaiters, reader -> mapUnless(known, reader),
+        return held(known.map(Epoch::value), waitMillis, mapWaiters, () -> ofMap.view(reader -> served(reader).answer(known)),
                 reader -> reader.mapEpoch().value());
     }
 
     CompletionStage<MetaResponse> accounts(long known, int waitMillis) {
-        return held(Optional.of(known), waitMillis, accountWaiters, cache::accounts, MetaReader::accountsVersion);
+        return held(Optional.of(known), waitMillis, accountWaiters, () -> reads.view(cache::accounts), MetaReader::accountsVersion);
     }
 
-    private MetaResponse mapUnless(Optional<Epoch> known, MetaReader reader) {
-        return known.filter(reader.mapEpoch()::equals).isPresent()
-                ? new MetaResponse.MapUnchanged()
-                : upToDate(reader).orElseGet(() -> serveAnew(reader)).answer(known);
-    }
-
-    /** It may be newer than the reader's. */
-    private Optional<ServedMap> upToDate(MetaReader reader) {
-        return served.filter(map -> map.epoch().compareTo(reader.mapEpoch()) >= 0);
-    }
-
-    /** All who wait are woken together, and one reads the rows. */
-    private synchronized ServedMap serveAnew(MetaReader reader) {
-        ServedMap now = upToDate(reader).or(() -> served.map(last -> last.next(cache.map(reader))))
+    private ServedMap served(MetaReader reader) {
+        ServedMap now = served.map(last -> last.epoch().equals(reader.mapEpoch()) ? last : last.next(cache.map(reader)))
                 .orElseGet(() -> new ServedMap(cache.map(reader)));
         served = Optional.of(now);
         return now;
     }
 
     private CompletionStage<MetaResponse> held(Optional<Long> known, int waitMillis, ChangeWaiters<Long> waiters,
-            Function<MetaReader, MetaResponse> answer, Function<MetaReader, Long> version) {
+            Supplier<CompletableFuture<MetaResponse>> answer, Function<MetaReader, Long> version) {
         if (known.isEmpty() || waitMillis <= 0) {
-            return reads.answer(answer);
+            return answer.get().exceptionally(failure -> MetaLog.failure(failure, false));
         }
         return reads.view(version).thenCompose(now -> {
             if (!now.equals(known.get())) {
-                return reads.view(answer);
+                return answer.get();
             }
             CompletableFuture<Void> wake = waiters.await(now, Duration.ofMillis(Math.min(waitMillis, MAX_WAIT_MILLIS)));
             // A change between the look and the registration is noticed by looking again.
             stateChanged();
-            return wake.thenCompose(_ -> reads.view(answer));
+            return wake.thenCompose(_ -> answer.get());
         }).exceptionally(failure -> MetaLog.failure(failure, false));
     }
 

@@ -73,6 +73,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private final FreshReads walks;
     /** One thread: who waits for the desk's lock must not keep those of clients' look-ups. */
     private final FreshReads atDesk;
+    /** One thread, for the same reason: all daemons ask for a new map at once. */
+    private final FreshReads ofMap;
     private volatile List<Scheduler.Cancellable> timers = List.of();
 
     /** What the service needs from the process around it. diskNeeded: why that process cannot do without a disk that has no shards; must not wait. */
@@ -104,7 +106,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
                 ShortSlices.threads(Thread.ofPlatform().name("meta-read-", 0).daemon().factory()), faults);
         this.walks = new FreshReads(metaLog, config.readThreads(), LowPriority.threads("meta-walk-"), faults);
         this.atDesk = new FreshReads(metaLog, 1, Thread.ofPlatform().name("meta-desk").daemon().factory(), faults);
-        this.polls = new LongPolls(metaLog, cache, reads, scheduler, config.maxWaiting());
+        this.ofMap = new FreshReads(metaLog, 1, Thread.ofPlatform().name("meta-map").daemon().factory(), faults);
+        this.polls = new LongPolls(metaLog, cache, reads, ofMap, scheduler, config.maxWaiting());
         var orphans = new OrphanSweep(config.removal().orphansEvery(), door(), around.rpc(), desk::repairing, heartbeats::compared,
                 pass -> Thread.ofVirtual().name("meta-orphans").start(pass), around.random());
         this.rounds = new LeaderRounds(config, metaLog, cache, leaderWork, desk, orphans, around);
@@ -301,17 +304,18 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         return new MetaResponse.SessionAlive((int) config.lease().toMillis());
     }
 
+    /** By the rows of that OSD: the map of a large cluster takes long to read, and is another one after each step of a repair. */
     private CompletionStage<MetaResponse> heartbeat(MetaRequest.Heartbeat heartbeat) {
         return reads.answer(reader -> {
-            var map = cache.map(reader);
-            var row = map.osd(heartbeat.osd());
-            List<DiskReport> gone = heartbeat.disks().stream().filter(report -> map.disk(report.disk()).isEmpty() && reader.removed(report))
+            var row = reader.osd(heartbeat.osd());
+            List<DiskReport> gone = heartbeat.disks().stream()
+                    .filter(report -> reader.disk(report.disk()).isEmpty() && reader.removed(report))
                     .toList();
             row.ifPresent(osd -> removed.reported(reader, osd, gone));
             boolean first = heartbeats.heard(heartbeat.osd(), heartbeat.disks().stream().filter(report -> !gone.contains(report)).toList(),
                     ticker.nanos());
             boolean known = (row.isPresent() || reader.removed(heartbeat.osd())) && heartbeat.disks().stream()
-                    .allMatch(report -> map.disk(report.disk())
+                    .allMatch(report -> reader.disk(report.disk())
                             .filter(disk -> disk.osd().equals(heartbeat.osd()) && disk.incarnation().equals(report.incarnation())
                                     && !report.wasResized(disk.capacityBytes()))
                             .isPresent() || reader.removed(report));
@@ -338,5 +342,6 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         reads.close();
         walks.close();
         atDesk.close();
+        ofMap.close();
     }
 }

@@ -26,8 +26,8 @@ final class StateCache {
     ClusterMap map(MetaReader reader) {
         Epoch epoch = reader.mapEpoch();
         long cursors = reader.cursors();
-        Optional<Known> known = map.filter(one -> one.map().epoch().equals(epoch));
-        if (known.isPresent() && known.get().cursors() == cursors) {
+        Optional<Known> known = map;
+        if (known.isPresent() && known.get().map().epoch().equals(epoch) && known.get().cursors() == cursors) {
             return known.get().map();
         }
         ClusterMap read = known.isPresent() ? reader.mapAfter(known.get().map()) : reader.map();

@@ -3,6 +3,7 @@ package io.objectio.meta.state;
 import io.objectio.common.buffer.Bytes;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
+import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.PgRow;
 import io.objectio.common.id.BlobId;
 import io.objectio.common.id.ClusterId;
@@ -210,12 +211,19 @@ public final class MetaReader implements AutoCloseable {
         return PlacementCatalog.map(view);
     }
 
-    /** The same as {@link #map} where an earlier view had the same epoch: only cursors of moving slots differ, so no other group is read. */
+    /** The same as {@link #map}, with what still holds of another view's. Under the same epoch only cursors of moving slots differ, so no other group is read. */
     public ClusterMap mapAfter(ClusterMap earlier) {
+        if (!earlier.epoch().equals(mapEpoch())) {
+            return PlacementCatalog.map(view, earlier);
+        }
         return new ClusterMap(earlier.cluster(), earlier.epoch(), earlier.osds(), earlier.disks(),
                 earlier.pgs().stream().map(pg -> pg.moving() ? PlacementCatalog.pg(view, pg.id()).orElseThrow() : pg).toList(),
                 earlier.full());
     }
+
+    public Optional<OsdRow> osd(OsdId id) { return PlacementCatalog.osd(view, id); }
+
+    public Optional<DiskRow> disk(DiskId id) { return PlacementCatalog.disk(view, id); }
 
     public Counts.Load load(PgId pg) { return CountCatalog.loadOf(view, pg); }
 

@@ -259,6 +259,20 @@ final class PlacementCatalog {
 
     static ClusterMap map(Rows rows) { return map(rows, pgs(rows), FullGroups.all(rows)); }
 
+    /** The same, which shares with another map the rows of groups that are at rest under the same epoch. */
+    static ClusterMap map(Rows rows, ClusterMap other) {
+        List<PgRow> groups = new ArrayList<>(other.pgs().size());
+        try (RowCursor cursor = rows.cursor(Family.PGS, Keys.all(), Keys.behind(Keys.all()))) {
+            for (; cursor.valid(); cursor.next()) {
+                byte[] value = cursor.value();
+                groups.add(other.pg(RowFields.reader(value).pg())
+                        .filter(known -> !known.moving() && known.epoch().equals(of(ClusterCodec::getPgEpoch).apply(value)))
+                        .orElseGet(() -> of(ClusterCodec::getPg).apply(value)));
+            }
+        }
+        return map(rows, groups, FullGroups.all(rows));
+    }
+
     /** Enough to judge the disks of this group; a cluster has many thousands. */
     static ClusterMap mapOf(Rows rows, PgRow only) {
         return map(rows, List.of(only), Set.of());

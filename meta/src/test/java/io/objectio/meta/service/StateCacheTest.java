@@ -48,6 +48,18 @@ class StateCacheTest {
     }
 
     @Test
+    @DisplayName("S13: a new map shares the groups that are as they were, and has those anew that have changed")
+    void decodesOnlyWhatHasChangedUnderANewEpoch() {
+        driver.lead(new Command.CancelMove(PG, 0, disk(7), disk(1), group().epoch()));
+        ClusterMap before = driver.reading(cache::map);
+        driver.lead(new Command.BeginMove(PG, 1, disk(2), disk(8), group().epoch()));
+
+        ClusterMap after = driver.reading(cache::map);
+        assertThat(after.pgs()).isEqualTo(driver.reading(MetaReader::map).pgs()).isNotEqualTo(before.pgs());
+        assertThat(after.pg(AT_REST)).containsSame(before.pg(AT_REST).orElseThrow());
+    }
+
+    @Test
     void anOlderViewKeepsItsOwnCursors() {
         try (MetaReader older = driver.state().read()) {
             advance();
@@ -62,7 +74,8 @@ class StateCacheTest {
         advance();
         driver.lead(new Command.BeginMove(AT_REST, 0, disk(1), disk(8), atRest.epoch()));
 
-        assertThat(driver.reading(cache::map).pgs()).hasSize(2).allMatch(PgRow::moving);
+        assertThat(driver.reading(cache::map).pgs()).isEqualTo(driver.reading(MetaReader::map).pgs()).hasSize(2)
+                .allMatch(PgRow::moving);
     }
 
     private void advance() {
