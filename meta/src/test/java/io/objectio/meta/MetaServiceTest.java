@@ -2,6 +2,7 @@ package io.objectio.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.cluster.OsdState;
@@ -30,6 +31,7 @@ import io.objectio.protocol.meta.RepairReport;
 import io.objectio.protocol.rpc.Message;
 import io.objectio.protocol.rpc.RpcPeer;
 import io.objectio.protocol.rpc.memory.MemoryRpc;
+import io.objectio.protocol.wire.ClusterCodec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -165,7 +167,8 @@ class MetaServiceTest {
     @Test
     void mapAndAccountsAreHeldBackUntilTheyChange() throws Exception {
         try (NodeFixture.Node node = fixture.startAlone(directory); MemoryRpc rpc = fixture.rpc(RpcPeer.Role.GATEWAY, "gateway2")) {
-            Epoch epoch = ((MetaResponse.MapIs) fixture.ask(node.address(), new MetaRequest.GetMap(Optional.empty(), 0))).map().epoch();
+            ClusterMap first = ((MetaResponse.MapIs) fixture.ask(node.address(), new MetaRequest.GetMap(Optional.empty(), 0))).map();
+            Epoch epoch = first.epoch();
             long version = ((MetaResponse.AccountsAre) fixture.ask(node.address(), new MetaRequest.GetAccounts(-1, 10_000))).version();
             Duration deadline = Duration.ofSeconds(30);
             CompletableFuture<Message> map = rpc.call(node.address(), new MetaRequest.GetMap(Optional.of(epoch), 20_000), deadline);
@@ -174,7 +177,10 @@ class MetaServiceTest {
             assertThat(map).isNotDone();
             assertThat(accounts).isNotDone();
             fixture.submit(node.address(), SessionId.NONE, 0, register());
-            assertThat(((MetaResponse.MapChanged) map.get(10, TimeUnit.SECONDS)).rows().epoch()).isGreaterThan(epoch);
+            assertThat(map.get(10, TimeUnit.SECONDS)).isInstanceOfSatisfying(MetaResponse.MapChanged.class, changed -> {
+                assertThat(changed.rows().epoch()).isGreaterThan(epoch);
+                assertThat(ClusterCodec.crc(first.withRowsOf(changed.rows()))).isEqualTo(changed.crc());
+            });
             assertThat(accounts).isNotDone();
             fixture.ask(node.address(), new AdminRequest.AddUser("jane", Account.Policy.READ_WRITE));
             assertThat(((MetaResponse.AccountsAre) accounts.get(10, TimeUnit.SECONDS)).version()).isGreaterThan(version);
