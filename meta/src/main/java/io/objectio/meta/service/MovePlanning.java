@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -91,7 +93,7 @@ final class MovePlanning {
         good.see(map, now);
         MoveTargets targets = new MoveTargets(map, sizes);
         List<Command> commands = new ArrayList<>();
-        for (PgRow group : map.pgs()) {
+        for (PgRow group : mostEndangeredFirst(map)) {
             if (commands.size() < MAX_COMMANDS) {
                 plan(map, group, losses, complete, wishes, targets, removes, now).ifPresent(commands::add);
             }
@@ -101,6 +103,15 @@ final class MovePlanning {
             commands.addAll(good.begin(map, wishes, (pg, slot) -> holdsNothing(losses.apply(pg)) && complete.test(pg, slot), targets));
         }
         return commands;
+    }
+
+    /** By how many of their disks are not there. After the loss of a rack it takes many rounds until all moves have begun. */
+    private static List<PgRow> mostEndangeredFirst(ClusterMap map) {
+        return map.pgs().stream()
+                .collect(Collectors.groupingBy(
+                        group -> group.slots().stream().filter(slot -> !map.there(slot.previous().orElse(slot.current()))).count(),
+                        TreeMap::new, Collectors.toList()))
+                .reversed().values().stream().flatMap(List::stream).toList();
     }
 
     private static boolean holdsNothing(List<GroupLoss> losses) {

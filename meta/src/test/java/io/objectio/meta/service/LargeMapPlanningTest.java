@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -107,6 +108,21 @@ class LargeMapPlanningTest {
         }
 
         assertThat(misplaced).as("a judgement of every disk for each slot would be more than ten").isLessThan(7 * wellPlaced);
+    }
+
+    @Test
+    @DisplayName("R22: where a round cannot begin all moves, those of a group that has lost two disks do not wait behind the others")
+    void theMostEndangeredGroupMovesInTheFirstRound() {
+        PgRow last = new PgRow(new PgId(0, 1, GROUPS + 1), CodingScheme.RS_4_2, Epoch.of(1, 1),
+                IntStream.of(0, 1, 2, 3, 4, HOSTS).mapToObj(at -> Slot.of(new DiskId(7, at))).toList());
+        ClusterMap map = new ClusterMap(new ClusterId(1, 2), Epoch.of(1, 9),
+                IntStream.range(0, HOSTS).mapToObj(host -> new OsdRow(osd(host), "host" + host, host == 0 ? OsdState.DOWN : OsdState.UP))
+                        .toList(),
+                IntStream.range(0, DISKS).mapToObj(LargeMapPlanningTest::disk).toList(),
+                Stream.concat(IntStream.rangeClosed(1, GROUPS).mapToObj(LargeMapPlanningTest::group), Stream.of(last)).toList());
+
+        assertThat(plan(map, Duration.ZERO)).hasSize(256).first()
+                .isInstanceOfSatisfying(Command.BeginMove.class, move -> assertThat(move.pg()).isEqualTo(last.id()));
     }
 
     /** Each group has three shards in the first rack and three in the second. */
