@@ -43,7 +43,7 @@ class PowerCutWhileHealingIT {
             order(store, "repair", "pause");
             order(store, "osd", verb, "osd1", "mount1", "--yes");
             // Those of empty groups end without a task.
-            Future<Void> ends = store.says("repair task move").thenCompose(_ -> store.says("EndMove"));
+            Future<Void> ends = store.says("repair task move").thenCompose(_ -> store.says("slot move ends"));
             order(store, "repair", "resume");
             ends.get(1, TimeUnit.MINUTES);
         });
@@ -72,7 +72,7 @@ class PowerCutWhileHealingIT {
             failDisk(store, 1, "vanish", "1h");
             failDisk(store, 2, "vanish", "1h");
             load.fill(client, 30);
-            Future<Void> made = store.says("repair task exceptions");
+            Future<Void> made = store.says("repair task exceptions pg=");
             failDisk(store, 1, "vanish", "1s");
             made.get(1, TimeUnit.MINUTES);
         });
