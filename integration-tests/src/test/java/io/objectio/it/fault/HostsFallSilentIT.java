@@ -74,7 +74,7 @@ class HostsFallSilentIT {
             // That takes two moves, with a round of the leader between them, and no status counts an empty group.
             AtomicLong ended = new AtomicLong();
             await().atMost(Duration.ofMinutes(1)).during(Duration.ofSeconds(3))
-                    .until(() -> ended.getAndSet(moves(cluster, "EndMove")) == moves(cluster, "BeginMove"));
+                    .until(() -> ended.getAndSet(moves(cluster, "ends")) == moves(cluster, "begins"));
             assertThat(OperatorCli.run(cluster.data(), "repair", "pause").exitCode()).isZero();
             Runnable fault = killed ? () -> cluster.kill("osd2") : () -> cluster.silence("osd2");
 
@@ -100,7 +100,7 @@ class HostsFallSilentIT {
     }
 
     private static long moves(DevClusterProcess cluster, String step) throws IOException {
-        return Files.readAllLines(cluster.data().resolve("meta1/log")).stream().filter(line -> line.contains("command=" + step)).count();
+        return Files.readAllLines(cluster.data().resolve("meta1/log")).stream().filter(line -> line.contains("slot move " + step)).count();
     }
 
     private static InputStream halfWay(byte[] bytes, Runnable fault) {

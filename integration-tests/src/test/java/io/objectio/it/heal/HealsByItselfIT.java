@@ -100,7 +100,7 @@ class HealsByItselfIT {
             objects = fill(client);
             OperatorCli.Result failed = OperatorCli.run(store, "osd", "disk-fail", "osd2", "disk4", "--yes");
             assertThat(failed.exitCode()).as(failed.out() + failed.err()).isZero();
-            await().atMost(WHOLE_WITHIN).pollInterval(Duration.ofMillis(20)).until(() -> store.text().contains("BeginMove"));
+            await().atMost(WHOLE_WITHIN).pollInterval(Duration.ofMillis(20)).until(() -> store.text().contains("slot move begins"));
             store.kill();
         }
         long started = Ticker.system().nanos();
