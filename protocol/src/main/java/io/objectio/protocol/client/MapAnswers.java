@@ -2,12 +2,16 @@ package io.objectio.protocol.client;
 
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.id.Epoch;
+import io.objectio.common.ops.LimitedLog;
 import io.objectio.protocol.meta.MetaResponse;
 import io.objectio.protocol.wire.ClusterCodec;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
-/** Makes a map of what meta answers to GetMap. Stateless. */
+/** Makes a map of what meta answers to GetMap. Any thread. */
 public final class MapAnswers {
+    private static final LimitedLog log = new LimitedLog(LoggerFactory.getLogger(MapAnswers.class));
+
     /** One GetMap, waited for. */
     public interface Question<E extends Exception> {
         MetaResponse.OfMap ask(Optional<Epoch> known) throws E, InterruptedException;
@@ -30,7 +34,16 @@ public final class MapAnswers {
             case MetaResponse.MapIs(var whole) -> Optional.of(whole);
             case MetaResponse.MapUnchanged() -> known;
             case MetaResponse.MapChanged(var rows, var crc) ->
-                known.map(old -> old.withRowsOf(rows)).filter(made -> ClusterCodec.crc(made) == crc);
+                known.map(old -> old.withRowsOf(rows)).filter(made -> fits(made, crc));
         };
+    }
+
+    private static boolean fits(ClusterMap made, int crc) {
+        boolean fits = ClusterCodec.crc(made) == crc;
+        if (!fits) {
+            log.info("the changes of the map do not fit the known one, as may happen after an election; the whole one is fetched epoch={}",
+                    made.epoch());
+        }
+        return fits;
     }
 }
