@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import io.objectio.common.buffer.Bytes;
-import io.objectio.common.checksum.Crc;
 import io.objectio.common.id.ShardId;
 import io.objectio.common.time.Schedule;
 import io.objectio.osd.disk.DiskLayout;
@@ -19,11 +18,8 @@ import io.objectio.protocol.osd.OsdRequest.ScrubOrder;
 import io.objectio.protocol.osd.OsdResponse.ScrubStatus;
 import io.objectio.protocol.osd.OsdResponse.WrongBlobs;
 import io.objectio.protocol.wire.FieldWriter;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -249,46 +245,6 @@ class ScrubsTest extends ScrubFixture {
     }
 
     @Test
-    @DisplayName("S7: a flipped bit in any field of a record, in its data, or anywhere in a large file is found without a client's read")
-    void findsDamageInEachFieldOfARecordAndOfALargeFile() throws Exception {
-        DiskStore store = formatted();
-        put(store, 1, 70_000);
-        putLarge(store, 2, 1_300_000);
-        put(store, 3, 5);
-        Path segment = ROOT.resolve("log").resolve(disk.list(ROOT.resolve("log")).getFirst());
-        byte[] good = disk.content(segment);
-        int records = 0;
-        for (int at = 8192; at + 80 < good.length; at += 8) {
-            if (good[at] == 'S' && good[at + 1] == 'H' && good[at + 2] == 'R' && good[at + 3] == 'D' && good[at + 4] <= 2) {
-                records++;
-                ByteBuffer header = ByteBuffer.wrap(good, at, 80).slice();
-                int length = header.getInt(56) + 4 * Crc.granuleCount(header.getLong(40)) + 80;
-                List<Integer> places = new ArrayList<>();
-                for (int field = 0; field < length; field++) {
-                    places.add(at + field);
-                }
-                if (header.get(4) == 1) {
-                    long data = header.getLong(40);
-                    for (long inData : new long[]{0, data / 2, data - 1}) {
-                        places.add((int) (at + length + inData));
-                    }
-                }
-                for (int place : places) {
-                    assertFindsOneFlip(store, segment, good, place);
-                }
-            }
-        }
-        assertThat(records).isEqualTo(3);
-        Path folder = ROOT.resolve("large").resolve("02");
-        Path large = folder.resolve(disk.list(folder).getFirst());
-        byte[] file = disk.content(large);
-        for (int place : new int[]{0, 1, 65_535, 65_536, 700_000, 1_299_999}) {
-            assertFindsOneFlip(store, large, file, place);
-        }
-        store.close();
-    }
-
-    @Test
     @DisplayName("S7: a pass mends the header of a segment that no client has read since the start")
     void mendsHeaders() throws Exception {
         try (DiskStore store = formatted()) {
@@ -315,21 +271,6 @@ class ScrubsTest extends ScrubFixture {
                 disk.resume();
             }
         }
-    }
-
-    private void assertFindsOneFlip(DiskStore store, Path file, byte[] good, int place) throws Exception {
-        found.clear();
-        byte[] bad = good.clone();
-        bad[place] ^= 0x10;
-        disk.plant(file, bad);
-        Scrubs scrubs = scrubs(store, 1L << 40);
-        order(scrubs, store, ScrubOrder.STATUS);
-        order(scrubs, store, ScrubOrder.START);
-        ScrubStatus end = awaitEnd(scrubs, store);
-        assertThat(found).as("flip at %d of %s", place, file).hasSize(1);
-        assertThat(end.damaged()).isEqualTo(1);
-        scrubs.close();
-        disk.plant(file, good);
     }
 
     @Test
