@@ -3,6 +3,7 @@ package io.objectio.meta;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
 import io.objectio.common.cluster.FailureDomain;
 import io.objectio.common.id.AccountId;
@@ -46,6 +47,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.slf4j.Logger;
@@ -68,6 +70,8 @@ final class NodeFixture implements AutoCloseable {
     final CompletableFuture<String> firstFault = new CompletableFuture<>();
     /** What the nodes' tickers are ahead of the real one. */
     final AtomicLong nanosAhead = new AtomicLong();
+    /** For nodes that are started afterwards. */
+    Function<DiskRow, Optional<String>> diskNeeded = _ -> Optional.empty();
     private final MemoryRpc gateway = rpc(RpcPeer.Role.GATEWAY, "gateway1");
 
     /** A node that serves under local:NAME. */
@@ -93,7 +97,7 @@ final class NodeFixture implements AutoCloseable {
                             log.error("fault: {}", what, cause);
                             faults.add(what + ": " + cause);
                             firstFault.complete(what);
-                        }));
+                        }, diskNeeded));
         node.start();
         return new Node(node, network.serve(name, node.handler(), Runnable::run, 100_000), rpc, "local:" + name);
     }

@@ -75,6 +75,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
     private final FreshReads atDesk;
     /** One thread, for the same reason: all daemons ask for a new map at once. */
     private final FreshReads ofMap;
+    /** A plan or a status of a large cluster takes seconds, and several operators may ask at once. */
+    private final FreshReads ofOperators;
     private volatile List<Scheduler.Cancellable> timers = List.of();
 
     /** What the service needs from the process around it. diskNeeded: why that process cannot do without a disk that has no shards; must not wait. */
@@ -107,6 +109,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.walks = new FreshReads(metaLog, config.readThreads(), LowPriority.threads("meta-walk-"), faults);
         this.atDesk = new FreshReads(metaLog, 1, Thread.ofPlatform().name("meta-desk").daemon().factory(), faults);
         this.ofMap = new FreshReads(metaLog, 1, Thread.ofPlatform().name("meta-map").daemon().factory(), faults);
+        this.ofOperators = new FreshReads(metaLog, config.readThreads(), Thread.ofPlatform().name("meta-operator-", 0).daemon().factory(),
+                faults);
         this.polls = new LongPolls(metaLog, cache, reads, ofMap, scheduler, config.maxWaiting());
         var orphans = new OrphanSweep(config.removal().orphansEvery(), door(), around.rpc(), desk::repairing, heartbeats::compared,
                 pass -> Thread.ofVirtual().name("meta-orphans").start(pass), around.random());
@@ -117,7 +121,8 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         this.divergence = new DivergenceWatch(member.node().name(), member::status, new DivergedMembers(metaLog, around.rpc())::tally,
                 this::stopRemoval,
                 to -> member.transferLeadership(Optional.of(to)), ticker);
-        this.admin = new AdminService(config, metaLog, reads, walks, cache, heartbeats, desk, moves, orphans, group, divergence, around);
+        this.admin = new AdminService(config, metaLog, ofOperators, walks, cache, heartbeats, desk, moves, orphans, group, divergence,
+                around);
         this.reach = new LeaderReach(member::status, to -> member.transferLeadership(Optional.of(to)), around.rpc(), callers,
                 admin.notices(), ticker);
     }
@@ -343,5 +348,6 @@ public final class MetaService implements RpcHandler, AutoCloseable {
         walks.close();
         atDesk.close();
         ofMap.close();
+        ofOperators.close();
     }
 }
