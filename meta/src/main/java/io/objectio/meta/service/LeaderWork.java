@@ -1,6 +1,7 @@
 package io.objectio.meta.service;
 
 import io.objectio.common.cluster.ClusterMap;
+import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.OsdRow;
 import io.objectio.common.cluster.OsdState;
 import io.objectio.common.id.OsdId;
@@ -166,9 +167,11 @@ final class LeaderWork {
                         reader.removalStopped().isEmpty(), now);
                 moving.forEach(command -> log.info(MoveLine.of(map, command)));
                 commands.addAll(moving);
-                List<Command> replaced = Superseded.removals(map, reader);
-                replaced.forEach(command -> log.info("a replaced disk holds nothing any more command={}", command));
-                commands.addAll(replaced);
+                for (DiskRow disk : Superseded.emptied(map, reader)) {
+                    log.info("a replaced disk holds nothing any more and is taken out osd={} disk={} path={}", disk.osd(), disk.id(),
+                            disk.path());
+                    commands.add(new Command.RemoveDisk(disk.id(), disk.incarnation()));
+                }
                 idle = commands.isEmpty() && RoundRest.settled(map);
             }
         }

@@ -16,13 +16,18 @@ final class MoveLine {
             case Command.EndMove(var pg, var slot, var to, var from, _) -> line(map, "ends", pg, slot, from, to);
             case Command.CancelMove(var pg, var slot, var to, var from, _) -> line(map, "is called off", pg, slot, from, to);
             case Command.RetargetMove(var pg, var slot, var instead, var to, _) ->
-                "slot move turns pg=" + pg + " slot=" + slot + " to=" + name(map, to) + " insteadOf=" + name(map, instead);
+                place("turns", pg, slot) + " to=" + name(map, to) + " insteadOf=" + name(map, instead);
             default -> "slot move command=" + command;
         };
     }
 
     private static String line(ClusterMap map, String step, PgId pg, int slot, DiskId from, DiskId to) {
-        return "slot move " + step + " pg=" + pg + " slot=" + slot + " from=" + name(map, from) + " to=" + name(map, to);
+        return place(step, pg, slot) + " from=" + name(map, from) + " to=" + name(map, to);
+    }
+
+    /** Slots count from 1, as in repair list. */
+    private static String place(String step, PgId pg, int slot) {
+        return "slot move " + step + " pg=" + pg + " slot=" + (slot + 1);
     }
 
     /** A disk that came back empty, or was removed, has left nothing to name. */

@@ -109,7 +109,7 @@ final class RepairDesk {
     /** Takes back what silent workers have; also where no other asks for work. */
     synchronized void expire(MetaReader reader) {
         leases.expire(ticker.nanos()).forEach(lease -> {
-            log.warn("repair lease ran out, its worker is silent worker={} subject={}", lease.worker(), lease.subject());
+            log.warn("repair lease ran out, its worker is silent worker={} {}", lease.worker(), named(lease.subject()));
             takeBack(reader, lease);
         });
     }
@@ -322,15 +322,23 @@ final class RepairDesk {
             return;
         }
         switch (lease.get().subject()) {
-            case RepairLeases.Subject.Group(var work) -> {
+            case RepairLeases.Subject.Group _ -> {
                 lookedAt = Long.MIN_VALUE;
                 if (failed) {
-                    limited.info("repair waits work={} pg={} worker={} cause=\"{}\"",
-                            work instanceof RepairOrder.Work.Move ? "move" : "exceptions", work.pg(), worker, ended.cause());
+                    limited.info("repair waits {} worker={} cause=\"{}\"", named(lease.get().subject()), worker, ended.cause());
                 }
             }
             case RepairLeases.Subject.Checks(var number) -> checks.end(reader, number, ended, now);
         }
+    }
+
+    /** As fields of a log line. */
+    private static String named(RepairLeases.Subject subject) {
+        return switch (subject) {
+            case RepairLeases.Subject.Group(RepairOrder.Work.Move(var pg)) -> "work=move pg=" + pg;
+            case RepairLeases.Subject.Group(RepairOrder.Work.Exceptions(var pg, _)) -> "work=exceptions pg=" + pg;
+            case RepairLeases.Subject.Checks _ -> "work=checks";
+        };
     }
 
     /** What was leased and is not being worked on is there for others. */

@@ -3,7 +3,6 @@ package io.objectio.meta.service;
 import io.objectio.common.cluster.ClusterMap;
 import io.objectio.common.cluster.DiskRow;
 import io.objectio.common.cluster.DiskState;
-import io.objectio.meta.command.Command;
 import io.objectio.meta.state.MetaReader;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +22,10 @@ final class Superseded {
                         .findFirst();
     }
 
-    /** Takes out those that nothing names any more: no operator sees them, so none would. */
-    static List<Command> removals(ClusterMap map, MetaReader reader) {
+    /** Those that nothing names any more. No operator sees them, so none would take them out. */
+    static List<DiskRow> emptied(ClusterMap map, MetaReader reader) {
         return map.disks().stream().filter(disk -> by(map, disk).filter(other -> map.writable(other.id())).isPresent()
                 && map.pgs().stream().noneMatch(pg -> pg.names(disk.id())) && reader.shardsOn(map, disk.id()) == 0
-                && UnnamedShards.mayBeOn(reader, map, disk).isEmpty())
-                .<Command>map(disk -> new Command.RemoveDisk(disk.id(), disk.incarnation())).toList();
+                && UnnamedShards.mayBeOn(reader, map, disk).isEmpty()).toList();
     }
 }

@@ -153,8 +153,8 @@ class DisplacedGroupsTest {
         order();
         Command cancel = lead(Duration.ZERO).getFirst();
 
-        assertThat(MoveLine.of(map(), begin)).isEqualTo("slot move begins pg=" + PG + " slot=0 from=" + from + " to=" + to);
-        assertThat(MoveLine.of(map(), cancel)).isEqualTo("slot move is called off pg=" + PG + " slot=0 from=" + from + " to=" + to);
+        assertThat(MoveLine.of(map(), begin)).isEqualTo("slot move begins pg=" + PG + " slot=1 from=" + from + " to=" + to);
+        assertThat(MoveLine.of(map(), cancel)).isEqualTo("slot move is called off pg=" + PG + " slot=1 from=" + from + " to=" + to);
     }
 
     @Test

@@ -171,7 +171,7 @@ final class MoveRun implements TaskRun {
         MutationAnswer answer = tools.meta().submit(new Mutation.SlotAdvanced(group.id(), index, group.epoch(), slot.current(),
                 target.get().incarnation(), slot.settled(), to, placed, page.losses()));
         if (answer instanceof MutationAnswer.Refused(var error, var message)) {
-            log.debug("advance refused pg={} slot={} error={} message={}", group.id(), index, error, message);
+            log.debug("advance refused pg={} slot={} error={} message={}", group.id(), index + 1, error, message);
             // Nothing has to be waited for where another move of the group began or ended, or who had the lease before got further.
             PgRow now = tools.meta().list(task.pg(), Optional.empty(), -1, 1).group();
             boolean overtaken = !now.epoch().equals(group.epoch()) || !now.slots().get(index).equals(slot);
