@@ -1,14 +1,17 @@
 package io.objectio.it.fault;
 
+import static io.objectio.it.cluster.PromisedFigures.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.DevClusterProcess;
+import io.objectio.it.cluster.PromisedFigures;
 import io.objectio.it.cluster.Stretch;
 import io.objectio.standalone.dev.Balancer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.DisplayName;
@@ -34,19 +37,19 @@ class FailoverDrillIT {
     private final int losses = Integer.getInteger("objectio.drill.losses", 4);
     private final Ticker ticker = Ticker.system();
     private final List<String> failures = new ArrayList<>();
+    private final PromisedFigures promised = new PromisedFigures();
 
     @TempDir
     Path directory;
 
-    private static void say(String what, List<Double> pauses, String promised) {
-        List<Double> sorted = pauses.stream().sorted().toList();
-        System.out.printf(Locale.ROOT, "%-52s median %.2f s, worst %.2f s of %d (promised: %s)%n", what + ":",
-                sorted.get(sorted.size() / 2),
-                sorted.getLast(), sorted.size(), promised);
+    private static double median(List<Double> pauses) { return pauses.stream().sorted().toList().get(pauses.size() / 2); }
+
+    private static String text(List<Double> pauses) {
+        return String.format(Locale.ROOT, "median %.2f s, worst %.2f s of %d", median(pauses), Collections.max(pauses), pauses.size());
     }
 
     @Test
-    @DisplayName("S36, S47, S54, D12: what the loss of a leader, an OSD and a gateway costs, as figures")
+    @DisplayName("S36, S45, S47, S54, D12: what the loss of a leader, an OSD and a gateway costs, as figures")
     void losesOneOfEach() throws Exception {
         try (DevClusterProcess cluster = DevClusterProcess.startAsUsersDo(directory.resolve("cluster"), 2, "--meta", "3", "--osd", "6",
                 "--disks", "2", "--repair", "1");
@@ -59,23 +62,24 @@ class FailoverDrillIT {
             try (AckedWrites load = new AckedWrites(BUCKET, List.of(one, two))) {
                 Stretch.of(WARM_UP);
                 failures.addAll(load.failures());
-                report("at the start");
+                judgeFailures("at the start");
                 leaders(cluster, load, two);
                 osds(cluster, load, "an OSD killed", DevClusterProcess::kill);
-                osds(cluster, load, "an OSD that falls silent (SIGSTOP)", DevClusterProcess::silence);
+                osds(cluster, load, "an OSD silent (SIGSTOP)", DevClusterProcess::silence);
             }
             try (AckedWrites load = new AckedWrites(BUCKET, List.of(balanced, other))) {
                 Stretch.of(BEFORE);
                 gateways(cluster, load, balanced);
-                System.out.printf(Locale.ROOT, "%-52s %d times%n", "the balancer turned to the other gateway:", balancer.refused());
+                say("the balancer took the other one", balancer.refused() + " times");
             }
             assertThat(cluster.stop()).as(cluster.text()).isZero();
         }
+        promised.assertAllKept();
     }
 
-    private void report(String when) {
-        System.out.printf(Locale.ROOT, "%-52s %d %s%n", "requests that failed " + when + ":", failures.size(),
-                failures.stream().distinct().limit(5).toList());
+    private void judgeFailures(String when) {
+        promised.judge("requests that failed " + when, failures.size() + " " + failures.stream().distinct().limit(5).toList(), "0",
+                failures.isEmpty());
         failures.clear();
     }
 
@@ -96,12 +100,11 @@ class FailoverDrillIT {
             cluster.awaitCaughtUp(leader);
             failures.addAll(load.failures());
         }
-        say("leader killed, writes", writes, "median 2 s, worst 5 s");
-        say("leader killed, reads", reads, "-");
-        System.out.printf(Locale.ROOT, "%-52s %,d around the kills, all whole; %,d written in all%n", "acknowledged objects read again:",
-                verified,
-                load.written());
-        report("while leaders were killed");
+        promised.judge("leader killed, writes", text(writes), "median 2 s, worst 5 s", median(writes) < 2 && Collections.max(writes) < 5);
+        say("leader killed, reads", text(reads));
+        say("acknowledged objects read again",
+                String.format(Locale.ROOT, "%,d around the kills, all whole; %,d written in all", verified, load.written()));
+        judgeFailures("with leaders");
     }
 
     private interface Loss {
@@ -126,9 +129,9 @@ class FailoverDrillIT {
             cluster.awaitWhole();
             failures.addAll(load.failures());
         }
-        say(what + ", writes", writes, "3 s");
-        say(what + ", reads", reads, "1 s");
-        report("meanwhile");
+        promised.judge(what + ", writes", text(writes), "3 s", Collections.max(writes) <= 3);
+        promised.judge(what + ", reads", text(reads), "1 s", Collections.max(reads) <= 1);
+        judgeFailures("meanwhile");
     }
 
     private void gateways(DevClusterProcess cluster, AckedWrites load, S3Client reader) {
@@ -145,7 +148,7 @@ class FailoverDrillIT {
             load.verifyAround(killed, reader);
             failures.addAll(load.failures());
         }
-        say("a gateway of two killed, writes through a balancer", writes, "no error");
-        report("while gateways were killed");
+        say("a gateway of two killed, writes", text(writes));
+        judgeFailures("with gateways");
     }
 }

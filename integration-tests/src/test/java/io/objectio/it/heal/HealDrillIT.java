@@ -1,6 +1,6 @@
 package io.objectio.it.heal;
 
-import static io.objectio.it.heal.PromisedFigures.say;
+import static io.objectio.it.cluster.PromisedFigures.say;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +8,7 @@ import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.Clients;
 import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.OperatorCli;
+import io.objectio.it.cluster.PromisedFigures;
 import io.objectio.it.cluster.StandaloneProcess;
 import io.objectio.it.cluster.StoreNumbers;
 import java.io.IOException;

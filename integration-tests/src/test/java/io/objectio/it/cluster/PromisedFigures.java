@@ -1,4 +1,4 @@
-package io.objectio.it.heal;
+package io.objectio.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Locale;
 
 /** Prints the figures of a drill. One that misses its promise fails the drill at its end, so that the others are still measured. One thread. */
-final class PromisedFigures {
+public final class PromisedFigures {
     private final List<String> missed = new ArrayList<>();
 
-    static void say(String what, String text) { System.out.printf(Locale.ROOT, "%-35s %s%n", what + ":", text); }
+    public static void say(String what, String text) { System.out.printf(Locale.ROOT, "%-35s %s%n", what + ":", text); }
 
     /** kept: of the figure before it was rounded for the text. */
-    void judge(String what, String text, String promise, boolean kept) {
+    public void judge(String what, String text, String promise, boolean kept) {
         String line = text + " (promised: " + promise + ")";
         say(what, kept ? line : line + " MISSED");
         if (!kept) {
@@ -21,5 +21,5 @@ final class PromisedFigures {
         }
     }
 
-    void assertAllKept() { assertThat(missed).as("figures that missed their promise").isEmpty(); }
+    public void assertAllKept() { assertThat(missed).as("figures that missed their promise").isEmpty(); }
 }
