@@ -9,6 +9,7 @@ import io.objectio.common.time.Ticker;
 import io.objectio.common.tls.ClusterAuthority;
 import io.objectio.common.tls.NodeName;
 import io.objectio.common.tls.ServerIdentity;
+import io.objectio.it.cluster.Deterministic;
 import io.objectio.it.cluster.DevClusterProcess;
 import io.objectio.it.cluster.OperatorCli;
 import io.objectio.it.linear.Histories;
@@ -34,7 +35,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /**
  * A small cluster of processes with TLS between them: the metadata's leader is killed, then an OSD, and nothing that was acknowledged is gone.
  * While clients change and read the same keys through both gateways, each answer is one that a single copy could have given.
- * S36, S38, S40, S43, S44, S47, S48, S54, S56, D12.
+ * S36, S38, S40, S43, S44, S47, S48, S54, S56, D11, D12.
  */
 @Isolated("eight processes, which are enough for a machine")
 class ClusterSurvivesIT {
@@ -67,6 +68,8 @@ class ClusterSurvivesIT {
             // On a busy machine the leader may change while it is asked.
             Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> showsTheDocumentedMetrics(cluster, cluster.leader()));
 
+            byte[] large = Deterministic.bytes("in parts", TwoParts.FIRST_BYTES + 1000);
+            TwoParts upload = new TwoParts(one, BUCKET, "in parts", large);
             String leader = cluster.leader();
             try (S3Client third = cluster.clientWithoutRetries(0); S3Client fourth = cluster.clientWithoutRetries(1)) {
                 Histories histories = new Histories(BUCKET, 3, SEED, List.of(third, fourth, third, fourth));
@@ -84,6 +87,9 @@ class ClusterSurvivesIT {
                 histories.close();
                 assertThat(histories.violations()).isEmpty();
             }
+            upload.sendSecond().complete();
+            acknowledged.put("in parts", large);
+            assertThat(OperatorCli.run(data, "osd", "list").out()).contains("osd1", "osd2", "osd3");
             String survivors = cluster.metaStatus();
             assertThat(cluster.leader()).as(survivors).isNotEqualTo(leader);
             await("the killed one is shown as down",

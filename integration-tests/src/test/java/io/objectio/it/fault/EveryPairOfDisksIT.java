@@ -12,18 +12,14 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /** S2, S8, S9, D1, D2: with six disks, any two of them may go while the store runs; they come back by themselves. */
 class EveryPairOfDisksIT {
@@ -97,17 +93,7 @@ class EveryPairOfDisksIT {
 
     private static void multipart(S3Client client, String key, Map<String, Integer> objects) {
         byte[] bytes = Deterministic.bytes(key, 6_000_000);
-        String upload = client.createMultipartUpload(request -> request.bucket("degraded").key(key)).uploadId();
-        List<CompletedPart> parts = new ArrayList<>();
-        for (int part = 1; part <= 2; part++) {
-            int number = part;
-            byte[] piece = Arrays.copyOfRange(bytes, part == 1 ? 0 : 5 << 20, part == 1 ? 5 << 20 : bytes.length);
-            String etag = client.uploadPart(request -> request.bucket("degraded").key(key).uploadId(upload).partNumber(number),
-                    RequestBody.fromBytes(piece)).eTag();
-            parts.add(CompletedPart.builder().partNumber(number).eTag(etag).build());
-        }
-        client.completeMultipartUpload(
-                request -> request.bucket("degraded").key(key).uploadId(upload).multipartUpload(done -> done.parts(parts)));
+        new TwoParts(client, "degraded", key, bytes).sendSecond().complete();
         objects.put(key, bytes.length);
     }
 

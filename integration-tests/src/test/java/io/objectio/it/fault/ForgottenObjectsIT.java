@@ -31,12 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /** The metadata is lost and all that is left of it is old: what was acknowledged since is still on the disks, which know whose it is. */
 class ForgottenObjectsIT {
     private static final String BUCKET = "forgotten";
-    private static final int PART_BYTES = 5 << 20;
 
     @TempDir
     Path folder;
@@ -50,17 +48,9 @@ class ForgottenObjectsIT {
     }
 
     private String upload(S3Client client, String key) {
-        String upload = client.createMultipartUpload(request -> request.bucket(BUCKET).key(key)).uploadId();
-        byte[] bytes = Deterministic.bytes(key, PART_BYTES + 1000);
+        byte[] bytes = Deterministic.bytes(key, TwoParts.FIRST_BYTES + 1000);
         acknowledged.put(key, bytes);
-        List<CompletedPart> parts = IntStream.of(1, 2).mapToObj(number -> CompletedPart.builder().partNumber(number)
-                .eTag(client
-                        .uploadPart(request -> request.bucket(BUCKET).key(key).uploadId(upload).partNumber(number), RequestBody.fromBytes(
-                                java.util.Arrays.copyOfRange(bytes, number == 1 ? 0 : PART_BYTES, number == 1 ? PART_BYTES : bytes.length)))
-                        .eTag())
-                .build()).toList();
-        return client.completeMultipartUpload(request -> request.bucket(BUCKET).key(key).uploadId(upload)
-                .multipartUpload(completed -> completed.parts(parts))).eTag();
+        return new TwoParts(client, BUCKET, key, bytes).sendSecond().complete();
     }
 
     /** The copies of the metadata on the disks. */

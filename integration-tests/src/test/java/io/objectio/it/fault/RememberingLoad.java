@@ -28,7 +28,6 @@ import java.util.stream.IntStream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.Delete;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
@@ -42,7 +41,6 @@ final class RememberingLoad {
     static final String BUCKET = "kept";
     private static final int WRITERS = 6;
     private static final int[] SIZES = {0, 1, 1000, 4096, 70_000, 300_000, 1_100_000, 2_500_000, 5_000_000};
-    private static final int PART = 5 << 20;
     private static final int CRUMBS = 300;
     private static final int FILLERS = 48;
     private static final int FILLER_BYTES = 3_000_000;
@@ -236,19 +234,9 @@ final class RememberingLoad {
         }
 
         private void uploadInParts(String key) {
-            Content content = content(key, PART + 100_000);
-            byte[] bytes = content.bytes();
-            String upload = client.createMultipartUpload(request -> request.bucket(BUCKET).key(key)).uploadId();
-            List<CompletedPart> parts = new ArrayList<>();
-            for (int number = 1; number <= 2; number++) {
-                int part = number;
-                byte[] body = java.util.Arrays.copyOfRange(bytes, (part - 1) * PART, Math.min(part * PART, bytes.length));
-                String tag = client.uploadPart(request -> request.bucket(BUCKET).key(key).uploadId(upload).partNumber(part),
-                        RequestBody.fromBytes(body)).eTag();
-                parts.add(CompletedPart.builder().partNumber(part).eTag(tag).build());
-            }
-            doing(Map.of(key, Optional.of(content)), () -> client.completeMultipartUpload(
-                    request -> request.bucket(BUCKET).key(key).uploadId(upload).multipartUpload(made -> made.parts(parts))));
+            Content content = content(key, TwoParts.FIRST_BYTES + 100_000);
+            TwoParts upload = new TwoParts(client, BUCKET, key, content.bytes()).sendSecond();
+            doing(Map.of(key, Optional.of(content)), upload::complete);
         }
 
         private void doing(Map<String, Optional<Content>> after, Runnable request) {
