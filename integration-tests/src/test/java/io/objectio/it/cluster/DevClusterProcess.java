@@ -245,7 +245,7 @@ public final class DevClusterProcess implements AutoCloseable {
     }
 
     private int opsPort(String node) {
-        int role = node.startsWith("meta") ? 100 : node.startsWith("osd") ? 200 : 0;
+        int role = node.startsWith("meta") ? 100 : node.startsWith("osd") ? 200 : node.startsWith("repair") ? 300 : 0;
         int instance = Integer.parseInt(node.replaceAll("\\D", ""));
         return portBase + role + 10 * (instance - 1) + 2;
     }

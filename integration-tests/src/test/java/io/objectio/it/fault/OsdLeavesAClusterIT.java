@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.objectio.common.time.Ticker;
 import io.objectio.it.cluster.DevClusterProcess;
 import io.objectio.it.cluster.OperatorCli;
+import io.objectio.it.cluster.Stretch;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,13 +35,45 @@ class OsdLeavesAClusterIT {
         return result;
     }
 
+    private static Stream<String> movesBegun(DevClusterProcess cluster) throws IOException {
+        return Files.readAllLines(cluster.data().resolve("meta1/log")).stream().filter(line -> line.contains("slot move begins"));
+    }
+
     @Test
-    @DisplayName("D4, S25: an OSD that dies for good is DOWN after 30 s; what it had is made anew without it, and no request fails")
+    @DisplayName("S18: an OSD that crashes and is started again keeps what it has: no shard is made anew")
+    void isNotRebuiltAfterARestart() throws Exception {
+        try (DevClusterProcess cluster = fiveOsds(); S3Client client = cluster.client(0)) {
+            client.createBucket(request -> request.bucket(RememberingLoad.BUCKET));
+            RememberingLoad load = new RememberingLoad();
+            load.runUntil(client, 300, 6, cluster::text, () -> {});
+            cluster.awaitWhole();
+            long moves = movesBegun(cluster).count();
+            String made = shardsMade(cluster);
+
+            cluster.kill("osd5");
+            cluster.start("osd5");
+            load.verify(client, "while osd5 starts", cluster::text);
+            cluster.awaitReady("osd5");
+            Stretch.of(Duration.ofSeconds(35));
+
+            assertThat(OperatorCli.verifies(cluster.data())).isTrue();
+            assertThat(movesBegun(cluster).skip(moves)).isEmpty();
+            assertThat(shardsMade(cluster)).isEqualTo(made);
+        }
+    }
+
+    private static String shardsMade(DevClusterProcess cluster) throws Exception {
+        return cluster.metrics("repair1").lines().filter(line -> line.startsWith("objectio_repair_shards_total")).findFirst().orElseThrow();
+    }
+
+    @Test
+    @DisplayName("D4, S23, S25: an OSD that dies for good is DOWN after 30 s; what it had is made anew without it, nothing else moves, and no request fails")
     void isRebuiltWhenItDies() throws Exception {
         try (DevClusterProcess cluster = fiveOsds(); S3Client client = cluster.client(0)) {
             client.createBucket(request -> request.bucket(RememberingLoad.BUCKET));
             RememberingLoad load = new RememberingLoad();
             load.runUntil(client, 300, 6, cluster::text, () -> {});
+            long earlier = movesBegun(cluster).count();
             Ticker ticker = Ticker.system();
             long died = ticker.nanos();
             cluster.kill("osd5");
@@ -51,6 +86,7 @@ class OsdLeavesAClusterIT {
             load.verify(client, "without osd5", cluster::text);
             await().atMost(Duration.ofMinutes(1)).until(() -> OperatorCli.verifies(cluster.data()));
             assertThat(Files.readString(cluster.data().resolve("meta1/log"))).containsOnlyOnce("osd state osd=osd5 before=UP after=DOWN");
+            assertThat(movesBegun(cluster).skip(earlier)).isNotEmpty().allMatch(line -> line.contains(" from=osd5:"));
             assertThat(cluster.metrics("meta1")).contains("objectio_osd_up{osd=\"osd5\"} 0", "objectio_osd_up{osd=\"osd4\"} 1");
             cluster.start("osd5");
             await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(Files.readString(cluster.data().resolve("meta1/log")))

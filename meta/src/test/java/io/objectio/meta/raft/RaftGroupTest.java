@@ -176,6 +176,27 @@ class RaftGroupTest {
         assertThat(status.leader()).isPresent();
     }
 
+    @Test
+    @DisplayName("S42: a follower that lacks entries is not elected, though it is the hastier of the two that are left")
+    void aFollowerThatLagsDoesNotWin() throws Exception {
+        Members.firstLeader(members);
+        Members.Member lagging = members.stream().filter(member -> !member.raft().leading()).findFirst().orElseThrow();
+        RaftMemberConfig config = configs.get(members.indexOf(lagging));
+        members.remove(lagging);
+        lagging.close();
+        Members.Member first = leader();
+        put(first, "without it ", 50);
+        members.remove(first);
+        first.close();
+        Members.Member whole = members.getFirst();
+        Members.await("nobody leads", () -> !whole.raft().leading());
+
+        members.add(Members.start(Members.config(directory, config.self(), config.begin(), RaftTimeouts.DEFAULT)));
+
+        assertThat(leader()).isSameAs(whole);
+        Members.await("both have all", () -> members.stream().allMatch(member -> member.state().commands().size() == 50));
+    }
+
     /** S37: one of three refuses quickly, and nothing is acknowledged. */
     @Test
     void refusesWithoutAMajority() throws Exception {
