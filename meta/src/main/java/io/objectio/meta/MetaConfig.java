@@ -42,11 +42,6 @@ public record MetaConfig(RaftMemberConfig.Peer self, Path directory, RaftMemberC
                 copies);
     }
 
-    public MetaConfig withCluster(ClusterId id) {
-        return new MetaConfig(self, directory, begin, Optional.of(id), administrator, raftHost, raftPort, timeouts, tls, service,
-                storeBytes, copies);
-    }
-
     public MetaConfig withAdministrator(Account account) {
         return new MetaConfig(self, directory, begin, cluster, Optional.of(account), raftHost, raftPort, timeouts, tls, service,
                 storeBytes, copies);

@@ -410,12 +410,6 @@ public final class MetaReader implements AutoCloseable {
         return CountCatalog.toRepair(view, map);
     }
 
-    /** Would an EndMove of this moving slot end the move: is every blob of the group on its current disk, or an exception? */
-    public boolean moveComplete(PgId pg, int slot) {
-        return PlacementCatalog.pg(view, pg).filter(row -> row.slots().get(slot).moving())
-                .filter(row -> SlotMoves.complete(view, row, slot)).isPresent();
-    }
-
     /** A page of all blobs that are not condemned, in order of (PG, blob), behind after. */
     public List<MetaResponse.BlobRow> blobs(Optional<BlobCursor> after, int limit) {
         ObjectReader reader = new ObjectReader(view);

@@ -132,12 +132,6 @@ final class SessionCatalog {
         return rows.get(Family.SESSIONS, Keys.session(session)).map(SessionRow::of);
     }
 
-    /** Have all sessions ended that were open when this number was the last one given out? */
-    static boolean allEnded(Rows rows, SessionId upTo) {
-        Optional<SessionId> oldest = oldestOpen(rows);
-        return oldest.isEmpty() || oldest.get().compareTo(upTo) > 0;
-    }
-
     /** The last session that was opened. */
     static SessionId last(Step step) {
         return SessionId.of(step.generation(), ClusterCatalog.last(step.rows(), Counter.SESSION));
